@@ -58,9 +58,12 @@ test('after Ctrl-C, the next run continues where grading stopped', async () => {
   expect(points()).toEqual({ ada: 0, bob: 0, cy: 0 });
 });
 
-test.for(['\ufeff', ''])('a file in UTF-16 that begins with %j passes at home, as it does in class', async (start) => {
+test.for([
+  ['UTF-16', Buffer.from(`\ufeff${firstHandlerOnly}`, 'utf16le')],
+  ['Shift_JIS', Buffer.from(`// \x95\x5c\n${firstHandlerOnly}`, 'latin1')],
+] as const)('a file in %s passes at home, as it does in class', async ([, bytes]) => {
   const file = join(temporaryFolder(), 'election.ts');
-  writeFileSync(file, start + firstHandlerOnly, 'utf16le');
+  writeFileSync(file, bytes);
   const { passed } = await gradeSubmission({ stage: election, file, milestone: election.milestones[0]?.id });
   expect(passed).toBe(true);
 });

@@ -78,7 +78,7 @@ export async function fortyHandIns(): Promise<HandInForm[]> {
     // Different text encodings.
     handIn('utf-16', 'utf-16/election.ts', utf16le),
     handIn('utf-16-be', 'utf-16-be/election.ts', Buffer.from(utf16le).swap16()),
-    handIn('utf-16-without-mark', 'utf-16-without-mark/election.ts', utf16le.subarray(2)),
+    handIn('shift-jis', 'shift-jis/election.ts', Buffer.from(`// \x95\x5c\n${finished}`, 'latin1')),
     handIn('utf-8-with-mark', 'utf-8-with-mark/election.ts', `\ufeff${finished}`),
     handIn('shift-jis', 'shift-jis/election.ts', shiftJis),
     handIn('windows-lines', 'windows-lines/election.ts', finished.replaceAll('\n', '\r\n')),

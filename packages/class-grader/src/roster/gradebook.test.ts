@@ -98,7 +98,8 @@ test('the way in which a roster was saved does not change the result', async () 
     encodings,
     fc.constantFrom('', 'sep=;\n', 'Grades, 2026\n\n'),
     (form, encoding, title) => {
-      expect(fill(Buffer.from(title + stringify(canvas, form), encoding), 'Jörg Müller')).toEqual(clean);
+      const mark = encoding === 'utf16le' ? '\ufeff' : '';
+      expect(fill(Buffer.from(mark + title + stringify(canvas, form), encoding), 'Jörg Müller')).toEqual(clean);
     },
   );
   await fc.assert(property, { seed: 1, numRuns: 50 });

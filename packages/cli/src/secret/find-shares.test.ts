@@ -10,7 +10,7 @@ const savers = fc.constantFrom<(text: string) => Buffer>(
   (text) => Buffer.from(text),
   (text) => Buffer.from(`\ufeff${text}`),
   (text) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le'),
-  (text) => Buffer.from(text, 'utf16le').swap16(),
+  (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
   (text) => Buffer.from(`Hello\n\n${text.replaceAll(/^/gm, '> ')}\n\nThanks\nAnna\n`),
   (text) =>
     Buffer.from(

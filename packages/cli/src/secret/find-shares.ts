@@ -1,5 +1,6 @@
 /** Finds shares in text as people have it: our share files, Vault's output in any format, and mails. */
 import { stripVTControlCharacters } from 'node:util';
+import { decodeUnicode } from '@weekend/workshop/decode-unicode';
 import { headerPattern, type ParsedShare, parseShare } from './share-file.ts';
 
 const base64 = '[A-Za-z0-9+/]';
@@ -51,7 +52,7 @@ function thresholdIn(text: string): number | undefined {
 
 /** Removes everything that terminals, editors and mail programs add to a text. */
 function plainText(file: Buffer): string {
-  const text = stripVTControlCharacters(new TextDecoder(encodingOf(file)).decode(file)).replaceAll(/\r\n?/g, '\n');
+  const text = stripVTControlCharacters(decodeUnicode(file)).replaceAll(/\r\n?/g, '\n');
   const decoded = /: quoted-printable/i.test(text) ? text.replaceAll('=\n', '').replaceAll('=3D', '=') : text;
   const technicalMailHeaders = /^(DKIM|ARC|X|Message)-[\w-]+:.*(\n[ \t].*)*/gim;
   return decoded
@@ -59,11 +60,4 @@ function plainText(file: Buffer): string {
     .split('\n')
     .map((line) => line.replace(/^[>\s]+/, '').trimEnd())
     .join('\n');
-}
-
-/** Detects UTF-16 by the zero bytes of ASCII characters. In all other common encodings, a share looks the same as in UTF-8. */
-function encodingOf(file: Buffer): string {
-  const zeros = (parity: number): number => file.filter((byte, i) => byte === 0 && i % 2 === parity).length;
-  if (!file.includes(0)) return 'utf-8';
-  return zeros(0) > zeros(1) ? 'utf-16be' : 'utf-16le';
 }

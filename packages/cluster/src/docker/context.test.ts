@@ -30,6 +30,8 @@ function productionClosure(): { thirdParty: string[]; ownPackages: string[] } {
   visit('packages/api');
   // In a student's folder, the reference solutions are encrypted. Nodes decrypt them with this package.
   visit('packages/sealed');
+  // The loader of students' files needs this library.
+  visit('node_modules/@exodus/bytes');
   const all = [...seen].sort();
   return {
     thirdParty: all.filter((folder) => folder.startsWith('node_modules/')),

@@ -22,10 +22,8 @@ export interface Import {
 
 /** Removes the types from a file. Also checks JavaScript files for syntax errors. */
 export function strip(source: string): Stripped {
-  // Removes a byte order mark.
-  const text = source.replace(/^\uFEFF/, '');
   try {
-    const code = stripTypes(text);
+    const code = stripTypes(source);
     return { kind: 'module', text: code, imports: importsOf(code) };
   } catch (error) {
     const { message, startLine: line = 1, startColumn: column = 0 } = error as SyntaxTrouble;

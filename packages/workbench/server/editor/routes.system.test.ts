@@ -74,7 +74,7 @@ test.each<[string, (text: string) => Buffer]>([
   ['CRLF', (text) => Buffer.from(text.replaceAll('\n', '\r\n'))],
   ['a byte-order mark', (text) => Buffer.from(`\ufeff${text}`)],
   ['UTF-16LE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
-  ['UTF-16BE', (text) => Buffer.from(text, 'utf16le').swap16()],
+  ['UTF-16BE', (text) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
 ])('a file keeps %s, and its mode', async (_, encode) => {
   const { file, save, get } = await openEditor();
   writeFileSync(file, encode('// 古い\n'));

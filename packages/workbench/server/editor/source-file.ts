@@ -12,7 +12,7 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
-import { decodeUnicode, utf16Of } from '@weekend/workshop/decode-unicode';
+import { decodeUnicode, unicodeEncodingOf } from '@weekend/workshop/decode-unicode';
 import { renameWhenFree, replaceFile } from '@weekend/workshop/workspace/atomic-file';
 import { maxFileBytes } from './source-path.ts';
 import type { DiskFile, WriteError } from './types.ts';
@@ -77,8 +77,8 @@ function renameIfUnchanged(draft: string, file: string, version: string): void {
 
 /** Encodes a text with the encoding and the byte-order mark of `old`. */
 function encodeLike(old: Buffer, text: string): Buffer {
-  const utf16 = utf16Of(old);
+  const encoding = unicodeEncodingOf(old);
   const mark = /^(efbbbf|fffe|feff)/.test(old.toString('hex', 0, 3)) ? '\ufeff' : '';
-  const bytes = Buffer.from(mark + text, utf16 ? 'utf16le' : 'utf8');
-  return utf16 === 'utf-16be' ? bytes.swap16() : bytes;
+  const bytes = Buffer.from(mark + text, encoding === 'utf-8' ? 'utf8' : 'utf16le');
+  return encoding === 'utf-16be' ? bytes.swap16() : bytes;
 }

@@ -43,12 +43,9 @@ export const tooManyFiles = (most: number): SubmissionError => new SubmissionErr
 export function relativePath(path: string): string {
   const parts = path.split(/[\\/]/).filter((part) => part !== '' && part !== '.');
   const leavesFolder = parts.includes('..') || /^([\\/]|[A-Za-z]:)/.test(path) || path.includes('\0');
-  if (leavesFolder) throw outsidePath(path);
+  if (leavesFolder) throw new SubmissionError(t('hand-in-outside', { file: shorten(path) }));
   return parts.join('/');
 }
-
-export const outsidePath = (path: string): SubmissionError =>
-  new SubmissionError(t('hand-in-outside', { file: shorten(path) }));
 
 /** Shortens a file name for a message to 80 characters and removes control characters. */
 export const shorten = (path: string): string =>

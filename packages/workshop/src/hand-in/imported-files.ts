@@ -1,7 +1,7 @@
 /** Finds the files of a submission that a version of a stage's file imports. */
 import { posix } from 'node:path';
-import { decodeText } from '../files/decode-text.ts';
 import { followImports } from '../files/solution.ts';
+import { decodeUnicode } from '../loader/decode-unicode.ts';
 import type { Stage } from '../stages.ts';
 import { type Entry, maxFileBytes } from './entry.ts';
 import { copyNumber, withoutCopySuffix } from './file-names.ts';
@@ -35,7 +35,7 @@ export async function findImported(
 
 /** Returns an empty text for a link, and for a file that is too large. */
 export const readText = async (entry: Entry): Promise<string> =>
-  entry.kind === 'file' && entry.bytes <= maxFileBytes ? decodeText(await entry.read()) : '';
+  entry.kind === 'file' && entry.bytes <= maxFileBytes ? decodeUnicode(await entry.read()) : '';
 
 /** Returns a function that finds an imported file. `main`: the stage's own file. */
 function finderOf(entries: readonly Entry[], main: Entry): (path: string) => Entry | undefined {

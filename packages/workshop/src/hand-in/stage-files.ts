@@ -4,8 +4,8 @@
  */
 
 import { t } from '@weekend/messages/t';
-import { decodeText } from '../files/decode-text.ts';
 import { formatExcess } from '../format-size.ts';
+import { decodeUnicode } from '../loader/decode-unicode.ts';
 import type { Stage } from '../stages.ts';
 import { type Entry, maxFileBytes, SubmissionError, shorten } from './entry.ts';
 import { findImported, maxStageFiles, type SourceFile } from './imported-files.ts';
@@ -81,5 +81,5 @@ async function readSource({ path, kind, bytes, read }: Entry): Promise<string> {
   if (bytes > maxFileBytes) throw tooLarge(bytes);
   const data = await read();
   if (data.length > maxFileBytes) throw tooLarge(data.length);
-  return decodeText(data);
+  return decodeUnicode(data);
 }

@@ -23,6 +23,5 @@ export const loadStudentFile: LoadHookSync = (url, context, next) => {
   if (format === undefined) return next(url, context);
   // In a student's folder, another hook decrypts the references.
   const loaded = next(url, { ...context, format });
-  const text = loaded.source instanceof Uint8Array ? decodeUnicode(loaded.source) : String(loaded.source);
-  return { ...loaded, source: text.replace(/^\uFEFF/, '') };
+  return loaded.source instanceof Uint8Array ? { ...loaded, source: decodeUnicode(loaded.source) } : loaded;
 };

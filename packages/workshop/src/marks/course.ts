@@ -5,7 +5,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { byCourseOrder } from '../course-table.ts';
 import { UserError } from '../errors.ts';
-import { utf16Of } from '../loader/decode-unicode.ts';
+import { decodeUnicode } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
 import { compareRules } from './compare-rules.ts';
@@ -98,7 +98,7 @@ function readText(file: string): string {
   } catch (error) {
     throw new UserError(t('course-unreadable', { file, why: (error as Error).message }));
   }
-  const lines = new TextDecoder(utf16Of(bytes)).decode(bytes).split(/\r\n?|\n/);
+  const lines = decodeUnicode(bytes).split(/\r\n?|\n/);
   // The decoder writes U+FFFD for invalid bytes, but a valid file can contain this character too.
   const line = isUtf8(bytes) ? 0 : lines.findIndex((each) => each.includes('\ufffd')) + 1;
   if (line > 0) throw new UserError(t('course-mistake', { file, line, why: t('course-encoding') }));
