@@ -8,7 +8,7 @@ import { readOwnValue } from './snapshot-transfer.ts';
 const sampleSize = 30;
 
 /** Requires that the clients have stopped. */
-export async function compareStores(stage: ScenarioContext, { recorder }: Clients): Promise<void> {
+export async function compareStores(context: ScenarioContext, { recorder }: Clients): Promise<void> {
   const written = recorder.history.flatMap(({ input }) => (input.kind === 'put' ? input.key : []));
   const spacing = Math.ceil(written.length / sampleSize);
   const keys = new Set(written.toReversed().filter((_, i) => i % spacing === 0));
@@ -16,11 +16,11 @@ export async function compareStores(stage: ScenarioContext, { recorder }: Client
     ({ input, completion }) => input.kind === 'delete' && completion.kind === 'ok',
   );
   if (deleted) keys.add(deleted.input.key);
-  const { nodes } = stage.cluster.config;
+  const { nodes } = context.cluster.config;
   for (const key of keys)
-    await waitFor(stage, [], t('awaited-same-value', { key }), async () => {
+    await waitFor(context, [], t('awaited-same-value', { key }), async () => {
       const [first, ...others] = await Promise.all(nodes.map(({ http }) => readOwnValue(http, key)));
       return others.every((each) => each && first && each.body === first.body);
     });
-  stage.printLine(t('scenario-event-same-values', { count: keys.size }));
+  context.printLine(t('scenario-event-same-values', { count: keys.size }));
 }

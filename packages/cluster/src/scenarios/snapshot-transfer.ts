@@ -21,58 +21,58 @@ export const snapshotTransfer: Scenario = {
   summary: 'scenario-snapshot-transfer',
   snapshotThreshold,
 
-  async play(stage) {
-    const { cluster, printLine } = stage;
-    const { leader } = await waitForWorkingCluster(stage);
+  async play(context) {
+    const { cluster, printLine } = context;
+    const { leader } = await waitForWorkingCluster(context);
     const [follower, other] = cluster.config.nodes.filter(({ id }) => id !== leader) as [NodeConfig, NodeConfig];
     const node = follower.id;
     printLine(t('scenario-event-kill', { node }));
     await cluster.kill(node);
-    await putLargeValues(stage, other, node, largeKeys);
-    const missed = await readCommitIndex(stage, node);
+    await putLargeValues(context, other, node, largeKeys);
+    const missed = await readCommitIndex(context, node);
     // A leader that tries to send its snapshot takes the next one only after as many bytes of new entries.
     // These entries repeat one key, so that the other keys are only in the snapshot.
-    await putLargeValues(stage, other, node, Array(largeKeys.length).fill(largeKeys[0]));
-    const { index, parts } = await restartBehindSnapshot(stage, node, missed);
-    await readLargeValues(stage, follower, 'snapshot-not-installed');
+    await putLargeValues(context, other, node, Array(largeKeys.length).fill(largeKeys[0]));
+    const { index, parts } = await restartBehindSnapshot(context, node, missed);
+    await readLargeValues(context, follower, 'snapshot-not-installed');
     // With more writes, the node would receive another snapshot after its restart, which would hide a mistake.
-    await stage.clients?.stop();
-    await waitForEqualLogs(stage);
+    await context.clients?.stop();
+    await waitForEqualLogs(context);
     printLine(t('scenario-event-kill', { node }));
     await cluster.kill(node);
     printLine(t('scenario-event-start', { nodes: node }));
     await cluster.start(node);
-    await readLargeValues(stage, follower, 'snapshot-not-restored');
+    await readLargeValues(context, follower, 'snapshot-not-restored');
     return { verdict: t('snapshot-transferred', { node, parts }), facts: { node, snapshotIndex: index, parts } };
   },
 };
 
 async function putLargeValues(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   to: NodeConfig,
   stopped: string,
   keys: readonly string[],
 ): Promise<void> {
   for (const key of keys)
-    await waitFor(stage, [stopped], t('snapshot-value-not-stored', { key }), () =>
+    await waitFor(context, [stopped], t('snapshot-value-not-stored', { key }), () =>
       request(to.http, `/v1/kv/${key}`, { method: 'PUT', body: largeValue }),
     );
 }
 
-async function readLargeValues(stage: ScenarioContext, from: NodeConfig, advice: PlainKey): Promise<void> {
-  for (const key of largeKeys) await checkOwnValue(stage, from, { key, value: largeValue }, advice);
-  stage.printLine(t('snapshot-values-found', { node: from.id, count: largeKeys.length }));
+async function readLargeValues(context: ScenarioContext, from: NodeConfig, advice: PlainKey): Promise<void> {
+  for (const key of largeKeys) await checkOwnValue(context, from, { key, value: largeValue }, advice);
+  context.printLine(t('snapshot-values-found', { node: from.id, count: largeKeys.length }));
 }
 
 /** Fails the scenario unless the node's own store has this pair. */
 export async function checkOwnValue(
-  stage: ScenarioContext,
+  context: ScenarioContext,
   node: NodeConfig,
   { key, value }: Record<'key' | 'value', string>,
   advice: PlainKey,
 ): Promise<void> {
   const failure = t('snapshot-value-missing', { node: node.id, key, advice: t(advice) });
-  const { body } = await waitFor(stage, [], failure, () => readOwnValue(node.http, key));
+  const { body } = await waitFor(context, [], failure, () => readOwnValue(node.http, key));
   if (body !== value) throw new ScenarioFailed(failure);
 }
 
