@@ -44,8 +44,9 @@ export function shrinkLivenessFailure<S extends Shape>(
       budget.left -= run.sim.turns;
       if (!failure || failureKind(failure) !== kind) return undefined;
     } catch (error) {
-      // Any other error means that the run needs a node that was left out.
       if (error instanceof RunTooLong) budget.left -= maxTurns;
+      // The simulator throws a RangeError if the run needs a node that was left out.
+      else if (!(error instanceof RangeError)) throw error;
       return undefined;
     }
     best = instead;
