@@ -3,8 +3,8 @@
  * submissions.
  */
 import { once } from 'node:events';
-import { mkdirSync, symlinkSync, truncateSync, utimesSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { symlinkSync, truncateSync, utimesSync } from 'node:fs';
+import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { maxSourceFiles } from '@weekend/workshop/hand-in/entry';
 import { findStageFiles } from '@weekend/workshop/hand-in/stage-files';
@@ -15,20 +15,12 @@ import { zipSync } from 'fflate';
 import { pack } from 'tar-stream';
 import { expect, test } from 'vitest';
 import { tar, tarGz, zip } from '../../testing/archives.ts';
+import { classWith } from '../../testing/class-with.ts';
 import type { Student } from './student.ts';
 import { readClassFolder, readSubmission } from './students.ts';
 
 const code = 'export const election = {};\n';
-
-/** Creates a class folder with these files. */
-function classWith(files: Record<string, string | Buffer>): string {
-  const folder = temporaryFolder();
-  for (const [path, content] of Object.entries(files)) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content);
-  }
-  return folder;
-}
+const other = 'export const election = { other: true };\n';
 
 /** Returns the first student's election stage, and the archives and links that were refused. */
 async function collect(folder: string) {
@@ -77,8 +69,8 @@ test.for<[string, Record<string, string>, string, string[]?]>([
       'election (1).ts': allFrom('./src/election.ts'),
       'src/election.ts': code,
     },
-    'election (1).ts',
-    ['election.ts'],
+    'election.ts',
+    ['election (1).ts'],
   ],
 ])('finds the main file with %s, if each file is newer than the one before', async ([, files, file, others = []]) => {
   const folder = classWith(Object.fromEntries(Object.entries(files).map(([path, text]) => [`ada/${path}`, text])));
@@ -256,19 +248,6 @@ test.for<[Record<string, string | Buffer>, string[]]>([
   expect(students.map(({ name, late }) => (late ? `${name} late` : name))).toEqual(expected);
 });
 
-test.for<[string, number, string]>([
-  ['election-v1.ts', 0, 'election.ts'],
-  ['election (2).ts', 10, 'election.ts'],
-  ['election (2).ts', 600, 'election (2).ts'],
-  ['election.ts.bak', 600, 'election.ts'],
-])('with %s, which is %d s newer, %s is graded', async ([name, seconds, expected]) => {
-  const archive = zip([
-    { name, data: code, modified: new Date(2026, 0, 1, 0, 0, seconds) },
-    { name: 'election.ts', data: code },
-  ]);
-  expect((await collect(classWith({ 'ada.zip': archive }))).source?.file).toBe(`ada.zip/${expected}`);
-});
-
 test('a second upload to Canvas is graded, with its renamed helper file', async () => {
   const files = {
     'lee_1_5_election.ts': code,
@@ -286,7 +265,7 @@ test('the receipt of a Blackboard assignment that is named after a stage is not 
 test('the last attempt on Blackboard is graded, also if it is an archive', async () => {
   const files = {
     [`HW_lee${attempt}_a.zip`]: zipOf('election.ts'),
-    'HW_lee_attempt_2026-12-02-09-00-00_second.zip': zipOf('election.ts'),
+    'HW_lee_attempt_2026-12-02-09-00-00_second.zip': zip([{ name: 'election.ts', data: other }]),
   };
   expect((await collect(classWith(files))).source?.file).toBe('second.zip/election.ts');
 });
@@ -297,22 +276,25 @@ const secondAttempt = 'HW_lee_attempt_2026-12-02-09-00-00';
 test.for<[string, Record<string, string | Buffer>, string[] | undefined]>([
   [
     'two attempts on Blackboard',
-    { [`${firstAttempt}_election.ts`]: code, [`${secondAttempt}_election.ts`]: code },
+    { [`${firstAttempt}_election.ts`]: code, [`${secondAttempt}_election.ts`]: other },
     ['election.ts (2026-12-02 09:00:00)', 'election.ts (2026-12-01 10:00:00)'],
   ],
   [
     'two archives on Blackboard',
-    { [`${firstAttempt}_a.zip`]: zipOf('election.ts'), [`${secondAttempt}_a.zip`]: zipOf('election.ts') },
+    {
+      [`${firstAttempt}_a.zip`]: zipOf('election.ts'),
+      [`${secondAttempt}_a.zip`]: zip([{ name: 'election.ts', data: other }]),
+    },
     ['a.zip/election.ts (2026-12-02 09:00:00)', 'a.zip/election.ts (2026-12-01 10:00:00)'],
   ],
   [
     'two uploads on Canvas',
-    { 'submissions/lee_4711_99_election.ts': code, 'submissions (1)/lee_LATE_4711_120_election.ts': code },
+    { 'submissions/lee_4711_99_election.ts': code, 'submissions (1)/lee_LATE_4711_120_election.ts': other },
     ['election.ts (#120)', 'election.ts (#99)'],
   ],
   [
     'two attempts with different names',
-    { [`${firstAttempt}_election.ts`]: code, [`${secondAttempt}_final.ts`]: code },
+    { [`${firstAttempt}_election.ts`]: code, [`${secondAttempt}_final.ts`]: other },
     undefined,
   ],
 ])('versions get labels only if their paths are equal: %s', async ([, files, labels]) => {

@@ -3,8 +3,10 @@ import { createHash } from 'node:crypto';
 import { t } from '@weekend/messages/t';
 import { type Entry, maxArchiveBytes } from '@weekend/workshop/hand-in/entry';
 import { ownFiles } from '@weekend/workshop/hand-in/file-names';
-import { clearlyNewerMs } from '@weekend/workshop/hand-in/versions';
 import type { HandIn, Student } from './student.ts';
+
+/** Copying and unpacking give files times that differ by less than this. */
+const clearlyNewerMs = 60_000;
 
 export async function separateDownloads(student: Student): Promise<Student> {
   if (student.system === 'canvas') return { ...student, handIns: withCanvasAttempts(student.handIns) };

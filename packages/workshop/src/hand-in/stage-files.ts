@@ -11,14 +11,21 @@ import { type Entry, maxFileBytes, SubmissionError, shorten } from './entry.ts';
 import { findImported, maxStageFiles, type SourceFile } from './imported-files.ts';
 import { findRivals, findVersions } from './versions.ts';
 
+export interface StageFile extends SourceFile {
+  /** The path from the stage's folder, as the solution imports it. */
+  path: string;
+}
+
 export interface StageFiles {
-  /** Paths are relative to the stage's folder. The stage's own file comes first. */
-  files: readonly { path: string; text: string }[];
+  /** The stage's own file comes first. */
+  files: readonly StageFile[];
   source: StageSource;
   /** Whether the student has not changed the stub. */
   isStub: boolean;
   /** The paths of other solutions that could be meant as well. */
   rivals: readonly string[];
+  /** The last attempt that contains one of the files, or 0. */
+  lastAttempt: number;
 }
 
 /** Which file of a submission was graded. The report shows it. */
@@ -35,25 +42,54 @@ export interface StageSource {
 
 /**
  * Finds the files of a stage in a submission. Returns `undefined` if the stage was not submitted. Throws a
- * `SubmissionError` if it cannot be read.
+ * `SubmissionError` if it cannot be read. If several attempts have the same solution, the earliest one counts.
  */
 export async function findStageFiles(stage: Stage, entries: readonly Entry[]): Promise<StageFiles | undefined> {
+  const latest = await findLatest(stage, entries);
+  if (!latest || latest.rivals.length > 0) return latest;
+
+  const attempts = [...new Set(entries.map(({ attempt = 0 }) => attempt))].sort((a, b) => a - b);
+  for (const until of attempts.filter((each) => each < latest.lastAttempt)) {
+    const submitted = entries.filter(({ attempt = 0 }) => attempt <= until);
+    const earlier = await findLatest(stage, submitted).catch(ignoreUnreadable);
+    if (earlier?.rivals.length === 0 && textOf(earlier) === textOf(latest))
+      return { ...earlier, lastAttempt: latest.lastAttempt };
+  }
+  return latest;
+}
+
+function ignoreUnreadable(error: unknown): undefined {
+  if (!(error instanceof SubmissionError)) throw error;
+}
+
+const textOf = ({ files }: StageFiles): string =>
+  JSON.stringify(files.map(({ path, text }) => [path, text.replaceAll('\r\n', '\n').trimEnd()]));
+
+async function findLatest(stage: Stage, entries: readonly Entry[]): Promise<StageFiles | undefined> {
   const [newest, ...older] = await findVersions(stage, entries);
   if (!newest) return undefined;
-  const name = `${stage.name}.ts`;
-  const solution = new Map([[name, newest], ...(await findImported(stage, newest, entries))]);
-  if (solution.size > maxStageFiles)
-    throw new SubmissionError(t('hand-in-many-parts', { file: name, most: maxStageFiles }));
-  const files: StageFiles['files'][number][] = [];
-  for (const [path, { entry }] of solution) files.push({ path, text: await readSource(entry) });
-  const attempts = new Set([...solution.values()].map(({ entry }) => entry.attempt));
+  const solution = await readStageFiles(stage, newest, entries);
+  const attempts = [...new Set(solution.flatMap(({ entry }) => entry.attempt ?? []))];
   const names = nameVersions([newest, ...older.filter(({ isComplete }) => isComplete)]);
   return {
-    files,
-    source: { ...names, attempts: [...attempts].flatMap((each) => each ?? []) },
+    files: solution,
+    source: { ...names, attempts },
     isStub: newest.isStub,
     rivals: findRivals(stage, newest, older).map(({ path }) => shorten(path)),
+    lastAttempt: Math.max(0, ...attempts),
   };
+}
+
+/** Reads the file `main` and the files that it imports. Throws a `SubmissionError` if they exceed a limit. */
+export async function readStageFiles(stage: Stage, main: SourceFile, entries: readonly Entry[]): Promise<StageFile[]> {
+  const name = `${stage.name}.ts`;
+  const solution = new Map([[name, main], ...(await findImported(stage, main, entries))]);
+  if (solution.size > maxStageFiles)
+    throw new SubmissionError(t('hand-in-many-parts', { file: name, most: maxStageFiles }));
+
+  const files: StageFile[] = [];
+  for (const [path, { entry }] of solution) files.push({ path, entry, text: await readSource(entry) });
+  return files;
 }
 
 /** Names the graded version, which comes first, and the others. An upload that is in several downloads is named once. */
