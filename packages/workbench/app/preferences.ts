@@ -25,7 +25,7 @@ function upload(key: string, value: string): void {
 }
 
 /** Returns null if the browser's storage is full or forbidden. */
-function withStorage<Result>(use: (storage: Storage) => Result): Result | null {
+export function withStorage<Result>(use: (storage: Storage) => Result): Result | null {
   try {
     return use(localStorage);
   } catch {

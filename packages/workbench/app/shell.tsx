@@ -1,10 +1,12 @@
 /** The frame of every page: the bar at the top, the page, and the announcements for screen readers. */
 import { useSignal, useSignalEffect } from '@preact/signals';
-import type { ComponentType } from 'preact';
+import type { ComponentType, FunctionComponent } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { LiveRegion } from './announce.tsx';
 import { isSite } from './is-site.ts';
 import { chooseLanguage, language, words } from './messages/words.ts';
 import { Alert } from './pages/parts/alert.tsx';
+import { outage, watchConnection } from './pages/server.ts';
 import { linkTo, type PageName, route } from './router.ts';
 import { theme, toggleTheme } from './theme.ts';
 
@@ -32,12 +34,23 @@ export const Shell = () => (
     </button>
     <TopBar />
     <main id="main" tabIndex={-1}>
+      <OutageNotice />
       {deleted && <Alert text={words.value.shell.deletedSolutions(deleted)} hasCode />}
       <Page />
     </main>
     <LiveRegion />
   </>
 );
+
+const OutageNotice: FunctionComponent = () => {
+  useEffect(watchConnection, []);
+  const { shell, editor } = words.value;
+  return outage.value ? (
+    <p class="notice bad outage" role="alert">
+      {shell[outage.value]} {route.value.page === 'grade' && editor.locked}
+    </p>
+  ) : null;
+};
 
 function skipToMain(): void {
   document.getElementById('main')?.focus();
@@ -97,9 +110,7 @@ const Mark = () => (
 );
 
 const Page = () => {
-  const shown = useSignal<{ name: PageName; Component: ComponentType } | { name: PageName; error: string } | undefined>(
-    undefined,
-  );
+  const shown = useSignal<{ name: PageName; Component: ComponentType | 'not-loaded' } | undefined>(undefined);
   useSignalEffect(() => {
     const name = route.value.page;
     if (shown.peek()?.name === name) return;
@@ -109,7 +120,7 @@ const Page = () => {
     };
     pages[name]().then(
       (Component) => show({ name, Component }),
-      (error: unknown) => show({ name, error: String(error) }),
+      () => show({ name, Component: 'not-loaded' }),
     );
   });
   useSignalEffect(() => {
@@ -117,7 +128,7 @@ const Page = () => {
   });
   const page = shown.value;
   const { titles, opening, notLoaded } = words.value.shell;
-  if (page === undefined) return <p class="quiet pad">{opening(titles[route.value.page])}</p>;
-  if ('error' in page) return <Alert class="pad" text={notLoaded(titles[page.name], page.error)} />;
+  if (page === undefined) return <p class="quiet pad loading">{opening(titles[route.value.page])}</p>;
+  if (page.Component === 'not-loaded') return <Alert class="pad" text={notLoaded(titles[page.name])} />;
   return <page.Component />;
 };

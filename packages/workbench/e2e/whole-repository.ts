@@ -14,7 +14,11 @@ export interface Whole {
   link: string;
   /** Saves a changed reference solution as the student's file. */
   save(stage: string, change?: (reference: string) => string): void;
-  /** Sends Ctrl-C. Resolves with the output. */
+  /** Sends Ctrl-C, and keeps the copy. */
+  interrupt(): Promise<void>;
+  /** Starts the command after `interrupt`, which changes `link`. */
+  startAgain(): Promise<void>;
+  /** Sends Ctrl-C, and deletes the copy. Resolves with the output. */
   stop(): Promise<string>;
 }
 
@@ -22,25 +26,37 @@ export async function openWhole(): Promise<Whole> {
   // Builds the pages before copying, so that all copies share one build.
   await pagesOf(repository, () => {});
   const root = copy();
+  let workbench = await start(root);
+  return {
+    root,
+    get link() {
+      return workbench.link;
+    },
+    interrupt: async () => void (await workbench.stop()),
+    async startAgain() {
+      workbench = await start(root);
+    },
+    save(stage, change = (text) => text) {
+      const folder = listFolder(join(root, 'exercises')).find((name) => name.endsWith(`-${stage}`)) as string;
+      const text = readFileSync(join(root, 'solutions', folder, `${stage}.ts`), 'utf8');
+      writeFileSync(join(root, 'exercises', folder, `${stage}.ts`), change(text));
+    },
+    stop: () => workbench.stop().finally(() => rmSync(root, { recursive: true, force: true })),
+  };
+}
+
+async function start(root: string): Promise<Pick<Whole, 'link' | 'stop'>> {
   const child = spawn(process.execPath, ['--no-warnings', join(root, 'packages/cli/bin/weekend.js'), 'workbench'], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   const ended = once(child, 'close');
   const printed = heard(child);
-  const link = await printed.until(/http:\/\/127\.0\.0\.1:\d+\/\?token=\S+/);
   return {
-    root,
-    link,
-    save(stage, change = (text) => text) {
-      const folder = listFolder(join(root, 'exercises')).find((name) => name.endsWith(`-${stage}`)) as string;
-      const text = readFileSync(join(root, 'solutions', folder, `${stage}.ts`), 'utf8');
-      writeFileSync(join(root, 'exercises', folder, `${stage}.ts`), change(text));
-    },
+    link: await printed.until(/http:\/\/127\.0\.0\.1:\d+\/\?token=\S+/),
     async stop() {
-      const wasRunning = child.kill('SIGINT');
+      const wasRunning = child.killed || child.kill('SIGINT');
       await ended;
-      rmSync(root, { recursive: true, force: true });
       if (!wasRunning) throw new Error(`The workbench ended before the test stopped it:\n${printed.text()}`);
       return printed.text();
     },

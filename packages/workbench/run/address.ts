@@ -6,6 +6,7 @@
  *   the reference, `-` none, and `x3` the mutant with the number 3.
  * - `do` has the user's actions. Each one is a letter, its subject and its time.
  * - `at` is the time that the page shows. Times are in base 36.
+ * - `events` is the length of the run, if the page shows an earlier event than its last one.
  */
 import type { ClientOperation, Raft } from '@weekend/raft';
 import type { Action, Moment, UserAction } from './action.ts';
@@ -27,9 +28,10 @@ export interface RunAddress {
   setup: Setup;
   actions: Action[];
   moment: Moment;
+  events?: number | undefined;
 }
 
-export function encode({ setup, actions, moment }: RunAddress): string {
+export function encode({ setup, actions, moment, events }: RunAddress): string {
   const words = setup.lineups.map(wordOf);
   const isEven = new Set(words).size === 1;
   const fields = {
@@ -39,6 +41,7 @@ export function encode({ setup, actions, moment }: RunAddress): string {
     who: isEven ? (words[0] ?? '') : words.join('.'),
     do: actions.map(encodeAction).join('~'),
     at: encodeMoment(moment),
+    events: String(events ?? ''),
   };
   // `URLSearchParams` would escape characters that a URL can contain.
   return Object.entries(fields)
@@ -61,7 +64,9 @@ export function decode(query: URLSearchParams, otherwise: Lineup = evenLineup('k
     lineups: Array.from({ length: nodes }, (_, place) => lineupOf(words[place] ?? words[0]) ?? otherwise),
   };
   const actions = (query.get('do') ?? '').split('~').flatMap((text) => decodeAction(text, nodes) ?? []);
-  return { setup, actions, moment: decodeMoment(query.get('at') ?? '') };
+  const events = Number(query.get('events'));
+  const hasEvents = Number.isSafeInteger(events) && events > 0;
+  return { setup, actions, moment: decodeMoment(query.get('at') ?? ''), ...(hasEvents && { events }) };
 }
 
 const networkOf = (name: string | null): NetworkName =>

@@ -58,6 +58,13 @@ export class Branch {
     this.#keyframes = this.#keyframes.filter((_, place) => place % 2 === 0);
   }
 
+  /** Forgets the events after the first `length`. */
+  truncate(length: number): void {
+    this.length = length;
+    this.#keyframes = this.#keyframes.filter(({ index }) => index <= length);
+    this.actionIndexes = this.actionIndexes.filter((index) => index <= length);
+  }
+
   /** Removes all stored states after the code has changed, and keeps the actions. */
   restart(first: Frame): void {
     this.#keyframes = [first];

@@ -57,8 +57,20 @@ describe('a session', () => {
     session.advance(1000);
     const leader = leaderOf(session) ?? '';
     session.act({ kind: 'crash', node: leader });
-    session.stepToImportantEvent();
+    expect(session.stepToImportantEvent()).toBe(true);
     expect(session.happenings.at(-1)?.update).toMatchObject({ kind: 'stands', term: 2 });
+  });
+
+  test('stays where it is if no important event comes, and then runs as if it had not searched', () => {
+    const [session, other] = [three(), three()];
+    for (const each of [session, other]) each.advance(1000);
+    expect(session.stepToImportantEvent()).toBe(false);
+    expect([session.moment, session.branch.length]).toEqual([other.moment, other.branch.length]);
+    for (const each of [session, other]) {
+      each.act({ kind: 'crash', node: leaderOf(each) ?? '' });
+      each.seek(3000);
+    }
+    expect(session.view()).toEqual(other.view());
   });
 
   test('serves a client', () => {

@@ -155,13 +155,20 @@ export class Session {
     return this.#take() !== undefined;
   }
 
-  /** Continues to the next important event, but at most `most` events. */
-  stepToImportantEvent(most = maxStepsAtOnce): void {
+  /** Continues to the next important event. If none comes soon, stays at this moment and returns false. */
+  stepToImportantEvent(): boolean {
+    const { index, now } = this;
+    const { length } = this.#branch;
     this.#begin();
-    for (let events = 0; events < most; events++) {
+    for (let events = 0; events < maxStepsAtOnce; events++) {
       const runEvent = this.#take();
-      if (runEvent === undefined || runEvent.weight === 'matters' || this.#isStopped()) return;
+      if (runEvent?.weight === 'matters' || this.#isStopped()) return true;
+      if (runEvent === undefined) break;
     }
+    this.#branch.truncate(length);
+    this.seek(index);
+    if (this.now < now) this.#frame.pass(now);
+    return false;
   }
 
   back(): void {

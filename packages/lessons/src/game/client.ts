@@ -18,6 +18,8 @@ export interface Operation {
   /** The number of copies that were sent and not refused with `not-leader`. */
   openCopies: number;
   replies: number;
+  /** The kind of the last reply, until the client sends the request again. */
+  lastReply?: Answer['kind'] | undefined;
 }
 
 export interface ClientOptions {
@@ -77,6 +79,7 @@ export class Client {
   /** Records a reply. Returns whether it is the first result of this operation. */
   receive(operation: Operation, answer: Answer): boolean {
     operation.replies += 1;
+    operation.lastReply = answer.kind;
     if (answer.kind === 'not-leader') operation.openCopies -= 1;
     if (operation.end !== undefined) return false;
     if (answer.kind === 'written' && operation.input.kind !== 'get') operation.output = answer.done;

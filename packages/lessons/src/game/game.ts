@@ -151,6 +151,7 @@ export class Game {
   request(node: Address, operation: Operation): void {
     if (this.isOver) return;
     operation.openCopies += 1;
+    operation.lastReply = undefined;
     this.sim.deliver(this.sim.inject(clientAddress, node, operation.request));
   }
 

@@ -36,7 +36,7 @@ const Versions: FunctionComponent<VersionsProps> = ({ open, stage, file, text, s
     );
   }, [file]);
   if (versions.value === 'loading') return null;
-  if (versions.value === 'failed') return <p role="alert">{words.value.shell.noAnswer}</p>;
+  if (versions.value === 'failed') return <p role="alert">{words.value.shell.gone}</p>;
   const choices = versions.value
     .filter((version, i, all) => all.findIndex((each) => each.text === version.text) === i)
     .map((version, i, all) => ({

@@ -1,10 +1,22 @@
 /** Sends the pages' requests to the workbench's server. */
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Answer } from '../../server/http-types.ts';
 import { words } from '../messages/words.ts';
 
+/** Why this tab cannot use the workbench. The shell shows the text with this name above every page. */
+export const outage: Signal<'gone' | 'openTheLink' | undefined> = signal(undefined);
+
+export const isConnected: ReadonlySignal<boolean> = computed(() => outage.value === undefined);
+
+/** Keeps `outage` up to date. Returns a function that stops this. */
+export const watchConnection = (): (() => void) =>
+  listen('/api/events', {}, (isOpen) => (outage.value = isOpen ? undefined : (outage.peek() ?? 'gone')));
+
+/** Rejects with a message for the user. */
 export async function getJson<Body>(path: string): Promise<Body> {
-  const answer = await fetch(path);
-  const { openTheLink, notRead } = words.peek().shell;
+  const { gone, openTheLink, notRead } = words.peek().shell;
+  const answer = await fetch(path).catch((cause: unknown) => Promise.reject(new Error(gone, { cause })));
+  if (answer.status === 403) outage.value = 'openTheLink';
   if (answer.status === 409) throw new Error(((await answer.json()) as Answer).message);
   if (!answer.ok) throw new Error(answer.status === 403 ? openTheLink : notRead(path, answer.status));
   return answer.json();
@@ -20,7 +32,7 @@ export async function post<Body>(path: string, body: object = {}): Promise<Body 
     const answer = await fetch(path, { method: 'POST', headers, body: JSON.stringify(body) });
     return await answer.json();
   } catch {
-    return { ok: false, message: words.peek().shell.noAnswer };
+    return { ok: false, message: words.peek().shell.gone };
   }
 }
 
@@ -33,7 +45,7 @@ export const isAnswer = (response: object): response is Answer => 'ok' in respon
 export function listen<Events extends object>(
   path: string,
   ears: { [Name in keyof Events]: (event: Events[Name]) => void },
-  onLine: (isThere: boolean) => void,
+  onLine: (isOpen: boolean) => void = () => {},
 ): () => void {
   const source = new EventSource(path);
   const subscription = new AbortController();

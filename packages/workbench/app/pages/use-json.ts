@@ -1,12 +1,12 @@
 /** Loads data from the server for a component. */
 import { type Signal, signal, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { getJson } from './server.ts';
+import { getJson, isConnected } from './server.ts';
 
 /** The error of the last request. Empty after a successful one. */
 export const trouble: Signal<string> = signal('');
 
-/** Returns the latest response. Loads it again when `path` or `version` changes. */
+/** Returns the latest response. Loads it again when `path`, `version` or the connection changes. */
 export function useJson<Data>(path: string, version?: unknown): Data | undefined {
   const data = useSignal<Data | undefined>(undefined);
   useEffect(() => {
@@ -17,13 +17,13 @@ export function useJson<Data>(path: string, version?: unknown): Data | undefined
         data.value = loaded;
         trouble.value = '';
       },
-      (error: unknown) => {
-        if (isCurrent) trouble.value = String(error);
+      ({ message }: Error) => {
+        if (isCurrent) trouble.value = message;
       },
     );
     return () => {
       isCurrent = false;
     };
-  }, [path, version]);
+  }, [path, version, isConnected.value]);
   return data.value;
 }

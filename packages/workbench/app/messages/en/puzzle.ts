@@ -34,6 +34,8 @@ export const puzzle = {
   nothingYet: 'Choose a move above. The messages appear here.',
 
   succeeded: (write: string) => `${write} succeeded`,
+  resultUnknown: (request: string) => `${request}: result unknown`,
+  notLeader: (request: string) => `${request}: not the leader`,
   waiting: (request: string) => `${request}: waiting`,
   write: (pair: string) => `write ${pair}`,
   read: (key: string) => `read of ${key}`,

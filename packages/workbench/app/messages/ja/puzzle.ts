@@ -35,6 +35,8 @@ export const puzzle: TranslatedWords<'puzzle'> = {
   nothingYet: '上のボタンで手を選んでください。メッセージはここに表示されます。',
 
   succeeded: (write) => `${write} は成功`,
+  resultUnknown: (request) => `${request}：結果は不明`,
+  notLeader: (request) => `${request}：リーダーではない`,
   waiting: (request) => `${request}：応答待ち`,
   write: (pair) => `書き込み ${pair}`,
   read: (key) => `${key} の読み取り`,

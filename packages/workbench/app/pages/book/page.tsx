@@ -1,17 +1,20 @@
 /** The page of the book: chapters, a search, and code examples that run in the page. */
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
-import { useCompleteAddress } from '../../router.ts';
+import { route, useCompleteAddress } from '../../router.ts';
 import { Alert } from '../parts/alert.tsx';
 import '../parts/parts.css';
 import './book.css';
 import { makeRunnable } from './pieces.ts';
+import { keepReadingPosition } from './reading-position.ts';
 import { book, chapter, found, missingMentorPage, openBook, query, section, trouble } from './state.ts';
 
 export const Book = () => {
   const reader = language.value;
   useCompleteAddress('book', chapter.value?.id);
   useEffect(() => void openBook(reader), [reader]);
+  // This page stays mounted while the next one loads, and the address then names no chapter.
+  if (route.value.page !== 'book') return null;
   return (
     <div class="two-columns book">
       <nav class="beside" aria-label={words.value.book.chapters}>
@@ -25,7 +28,7 @@ export const Book = () => {
             {words.value.book.mentorPage(missingMentorPage.value)}
           </p>
         )}
-        {chapter.value ? <Text /> : <p class="quiet">{words.value.book.opening}</p>}
+        {chapter.value ? <Text /> : <p class="quiet loading">{words.value.book.opening}</p>}
       </div>
     </div>
   );
@@ -121,13 +124,9 @@ export const ChapterText = ({ changeLinks = (html) => html }: { changeLinks?: (h
   useLayoutEffect(() => {
     if (place.current) return makeRunnable(place.current);
   }, [html]);
-  useEffect(() => {
-    const there = heading ? document.getElementById(heading) : null;
-    if (there) {
-      there.scrollIntoView();
-      there.focus({ preventScroll: true });
-    } else window.scrollTo(0, 0);
-  }, [html, heading]);
+  useLayoutEffect(() => {
+    if (place.current) return keepReadingPosition(place.current, heading);
+  }, [html, route.value]);
   if (!shown || !book.value) return null;
   return (
     <article

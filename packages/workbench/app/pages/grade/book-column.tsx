@@ -5,6 +5,7 @@ import { language, words } from '../../messages/words.ts';
 import { linkTo, route } from '../../router.ts';
 import { ChapterText } from '../book/page.tsx';
 import { openBook, trouble } from '../book/state.ts';
+import { Alert } from '../parts/alert.tsx';
 
 const stepAddress = (): string => [linkTo('grade'), ...route.value.rest.map(encodeURIComponent)].join('/');
 
@@ -18,7 +19,7 @@ export const BookColumn: FunctionComponent = () => {
       <a class="back" href={stepAddress()}>
         ← {words.value.grade.backToStep}
       </a>
-      {trouble.value && <p role="alert">{trouble.value}</p>}
+      {trouble.value && <Alert text={trouble.value} />}
       <ChapterText changeLinks={linkBookHere} />
     </>
   );

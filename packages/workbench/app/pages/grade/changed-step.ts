@@ -1,6 +1,7 @@
 /** Decides whether a save leads away from a passed step. */
 import { describeResults, listChangedResults } from '@weekend/workshop/progress/describe';
-import { stateOfStep } from '@weekend/workshop/step-position';
+import { restoreResults } from '@weekend/workshop/progress/restore-results';
+import { findPosition, stateOfStep } from '@weekend/workshop/step-position';
 import type { StageCard, TaskStep, WireGrade } from '../../../server/http-types.ts';
 
 export interface Snapshot {
@@ -17,6 +18,9 @@ export function findChangedStep(
   { card, grade }: Snapshot,
 ): TaskStep | undefined {
   if (!grade || stateOfStep(before.card, shown) !== 'passed') return undefined;
+  // A step whose code broke an earlier step has not shown its success yet.
+  const earlier = findPosition(card, steps, before.grade?.milestones ?? restoreResults(card, before.card.milestones));
+  if (earlier?.brokenStep && earlier.step === shown) return undefined;
   const { position, failed, isMistake } = describeResults(card, steps, { results: grade.milestones, grade });
   const failing = steps.find(({ milestones }) => isMistake && milestones.includes(failed?.id ?? ''));
   const ids = before.grade

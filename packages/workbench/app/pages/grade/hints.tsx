@@ -1,10 +1,11 @@
 /** The hints of a milestone, shown one at a time. The comparison with the solution, or the site's offer to skip, follows the last hint. */
-import { signal } from '@preact/signals';
+import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { Hints as ShownHints } from '../../../server/http-types.ts';
 import { announce } from '../../announce.tsx';
 import { language, words } from '../../messages/words.ts';
+import { Alert } from '../parts/alert.tsx';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { SkipStage } from '../parts/skip-stage.tsx';
 import { progressVersion } from '../progress.ts';
@@ -14,7 +15,6 @@ import { shown } from './grades.ts';
 
 /** The hints that the student has opened, by stage, milestone and first hint. */
 const shownHints = signal<Readonly<Record<string, ShownHints>>>({});
-const trouble = signal('');
 
 interface HintsProps {
   stage: string;
@@ -30,6 +30,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
   const path = `${stage}/${milestone}`;
   const key = `${path}/${first}`;
   const now = shownHints.value[key];
+  const error = useSignal('');
   const w = words.value.grade;
   const left = now ? now.most - now.hints.length : undefined;
   const label = left === undefined ? w.showHint : w.oneMore(left);
@@ -61,7 +62,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
           <button
             type="button"
             disabled={isGrading}
-            onClick={({ currentTarget }) => void oneMore(path, key, currentTarget.parentElement)}
+            onClick={async ({ currentTarget }) => (error.value = await oneMore(path, key, currentTarget.parentElement))}
           >
             {isGrading ? w.hintsAfterGrade : label}
           </button>
@@ -69,7 +70,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
         {left === 0 && <SkipStage look="button" />}
         {children}
       </div>
-      {trouble.value && <p class="quiet">{trouble.value}</p>}
+      {error.value && <Alert text={error.value} />}
     </div>
   );
 };
@@ -79,12 +80,13 @@ function show(key: string, given: ShownHints): void {
     shownHints.value = { ...shownHints.value, [key]: given };
 }
 
-async function oneMore(path: string, key: string, row: Element | null): Promise<void> {
+/** Shows the next hint. Returns the reason for a failure, or an empty text. */
+async function oneMore(path: string, key: string, row: Element | null): Promise<string> {
   const given = await post<ShownHints>(`/api/hint/${path}`);
-  trouble.value = isAnswer(given) ? given.message : '';
-  if (isAnswer(given)) return;
+  if (isAnswer(given)) return given.message;
   show(key, given);
   announce(given.hints.at(-1) ?? '');
   // The last hint can push the offer below it out of view.
   if (given.hints.length === given.most) requestAnimationFrame(() => row?.scrollIntoView({ block: 'nearest' }));
+  return '';
 }

@@ -63,8 +63,9 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
     announce(verdictOf(choice) + rightChoice);
   };
   const chooseScene = (): ExtraScene | undefined => {
-    const scene = { label: w.answer, matters: '', works: true, picture };
-    if (isRevealed) return { ...scene, title: w.answerTitle, text: rightChoice };
+    const scene = { label: w.answer, matters: '', tone: 'asking' as const, picture };
+    if (isRevealed && choice !== answer) return { ...scene, tone: 'differs', title: w.wrong, text: rightChoice };
+    if (isRevealed) return { ...scene, tone: 'works', title: w.answerTitle, text: rightChoice };
     if (choice) return { ...scene, title: w.predictionTitle, text: choices[choice - 1] ?? '', onDecided: reveal };
     // A table or a timeline would show the answer.
     return picture?.kind === 'film' && picture.film.situation !== undefined

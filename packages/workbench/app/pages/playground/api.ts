@@ -11,4 +11,4 @@ export const fetchCode = (): Promise<Code> => getJson<Code>('/api/code');
  * listener.
  */
 export const onCodeChange = (listener: (code: Code) => void): (() => void) =>
-  listen<{ code: Code }>('/api/events', { code: listener }, () => {});
+  listen<{ code: Code }>('/api/events', { code: listener });

@@ -225,3 +225,13 @@ test('says why a write waits, but only while the leader has no majority', () => 
   run.act({ kind: 'pause', node: 'n1' });
   expect(reply()).toBe('No reply yet. n1 is paused.');
 });
+
+test('says that no reply comes after a crash of the leader, also after its restart', () => {
+  const { run, reply, write, changeLinks } = start(3);
+  changeLinks('cut', 'n1');
+  write('n1', 'A');
+  for (const kind of ['crash', 'restart'] as const) {
+    run.act({ kind, node: 'n1' });
+    expect(reply()).toContain('No reply will come, because n1 crashed before it replied.');
+  }
+});

@@ -10,20 +10,29 @@ export function describeLastWrite(
   w: Texts,
   isPlaying: boolean,
 ): string | undefined {
-  for (const { reply, lost, byHand } of events.toReversed()) {
+  const crashed = new Set<string>();
+  for (const { reply, lost, byHand, update } of events.toReversed()) {
+    if (update?.kind === 'crashed' || update?.kind === 'threw') crashed.add(update.node);
     if (reply) return w.replied(reply.from, reply.answer);
     const write = lost.find(({ from }) => from === client);
     if (write) return w.writeLost(write.to, write.why === 'down');
-    if (byHand?.action.kind === 'ask') return explainWait(byHand.action.node, view, w) ?? w.noReplyYet(isPlaying);
+    if (byHand?.action.kind === 'ask')
+      return explainWait(byHand.action.node, view, crashed, w) ?? w.noReplyYet(isPlaying);
   }
   return undefined;
 }
 
-/** Returns undefined if the run shows no reason why the write to this node waits. */
-function explainWait(address: string, { nodes, packets, cuts }: View, w: Texts): string | undefined {
+/** Returns undefined if the run shows no reason why the write to this node waits. `crashed`: the crashes since the write. */
+function explainWait(
+  address: string,
+  { nodes, packets, cuts }: View,
+  crashed: ReadonlySet<string>,
+  w: Texts,
+): string | undefined {
   const node = nodes.find((each) => each.address === address);
   const isOnItsWay = packets.some(({ from, to }) => from === client && to === address);
   if (isOnItsWay && node?.condition === 'down') return w.writeWillBeLost(address);
+  if (!isOnItsWay && crashed.has(address)) return w.writeGetsNoReply(address);
   if (node?.condition === 'paused') return w.writeWaitsForNode(address);
   if (node?.role !== 'leader') return undefined;
 

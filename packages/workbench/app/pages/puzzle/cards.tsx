@@ -62,10 +62,11 @@ const Requests: FunctionComponent<{ game: Game }> = ({ game }) => {
   const w = words.value.puzzle;
   return (
     <>
-      {game.client.operations.map(({ input, output, end }, i) => {
+      {game.client.operations.map(({ input, output, end, lastReply }, i) => {
         const request = input.kind === 'put' ? w.write(`${input.key}=${input.value}`) : w.read(input.key);
         const result = input.kind === 'put' ? w.succeeded(request) : w.returned(input.key, String(output));
-        return <p key={i}>{end === undefined ? w.waiting(request) : result}</p>;
+        const open = lastReply === 'unknown' ? w.resultUnknown : lastReply === 'not-leader' ? w.notLeader : w.waiting;
+        return <p key={i}>{end === undefined ? open(request) : result}</p>;
       })}
     </>
   );

@@ -24,19 +24,18 @@ async function loadPuzzleStages(code: CodeVersions): Promise<Stages> {
 }
 
 export const Puzzle: FunctionComponent = () => {
-  const references = useSignal<Stages | undefined>(undefined);
-  const error = useSignal('');
+  const references = useSignal<Stages | 'loading' | 'not-loaded'>('loading');
   useEffect(() => {
     getJson<CodeVersions>('/api/code')
       .then(loadPuzzleStages)
       .then(
         (loaded) => (references.value = loaded),
-        (cause: unknown) => (error.value = String(cause)),
+        () => (references.value = 'not-loaded'),
       );
   }, []);
   const { shell, puzzle: w } = words.value;
-  if (error.value) return <Alert class="pad" text={shell.notLoaded(shell.titles.puzzle, error.value)} />;
-  if (!references.value) return <p class="quiet pad">{shell.opening(shell.titles.puzzle)}</p>;
+  if (references.value === 'not-loaded') return <Alert class="pad" text={shell.notLoaded(shell.titles.puzzle)} />;
+  if (references.value === 'loading') return <p class="quiet pad loading">{shell.opening(shell.titles.puzzle)}</p>;
   const [id] = route.value.rest;
   const puzzle = findPuzzle(id ?? '') ?? puzzles[0];
   const moves = readAddress(puzzle, references.value, route.value.query.get('moves') ?? '');

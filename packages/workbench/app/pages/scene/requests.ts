@@ -5,7 +5,9 @@ import { useEffect } from 'preact/hooks';
 import { tab } from '../grade/marks.ts';
 
 /** A scene that is not the step's own, such as the harm that `why` has found. */
-export interface ExtraScene extends Pick<ShownScene, 'works' | 'title' | 'text' | 'matters' | 'picture'> {
+export interface ExtraScene extends Pick<ShownScene, 'title' | 'text' | 'matters' | 'picture'> {
+  /** `differs`: the run is right, but the student has predicted something else. */
+  tone: 'works' | 'fails' | 'asking' | 'differs';
   /** The text of its button, beside "Your file" and "Goal". */
   label: string;
   /** Set while the student waits for the answer to a question. The film calls it at its deciding beat. */

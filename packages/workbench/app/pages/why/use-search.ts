@@ -29,7 +29,7 @@ export function useSearch(stage: string, step: number, milestone: string, mistak
       getJson<WhyJob['instrumented']>(`/api/instrumented/${stage}`),
     ]).then(
       ([code, instrumented]) => worker.postMessage({ stage, step, milestone, mistake, code, instrumented }),
-      (error: unknown) => end({ error: String(error) }),
+      ({ message }: Error) => end({ error: message }),
     );
     return () => end('searching');
   }, [stage, milestone, mistake?.id]);

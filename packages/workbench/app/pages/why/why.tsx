@@ -2,6 +2,7 @@
 import type { FunctionComponent } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { language, words } from '../../messages/words.ts';
+import { Alert } from '../parts/alert.tsx';
 import { InlineCode } from '../parts/inline-code.tsx';
 import { playScene, useExtraScene } from '../scene/requests.ts';
 import { useSearch } from './use-search.ts';
@@ -35,8 +36,8 @@ export const Why: FunctionComponent<WhyProps> = ({ stage, step, milestone, mista
     <section ref={section} class="why" tabIndex={-1}>
       <p role="status" class={answer ? 'why-heading' : 'quiet'}>
         {answer?.texts[language.value].heading ?? status}
-        {typeof search === 'object' && 'error' in search && w.searchFailed(search.error)}
       </p>
+      {typeof search === 'object' && 'error' in search && <Alert text={w.searchFailed(search.error)} />}
       {answer && <Story {...answer} />}
     </section>
   );
@@ -45,7 +46,9 @@ export const Why: FunctionComponent<WhyProps> = ({ stage, step, milestone, mista
 const Story: FunctionComponent<WhyAnswer> = ({ run, picture, texts }) => {
   const { notes, story, harm, decision } = texts[language.value];
   const w = words.value.grade.film;
-  useExtraScene(picture && { label: w.harm, title: w.harmTitle, text: harm ?? '', matters: '', works: false, picture });
+  useExtraScene(
+    picture && { label: w.harm, title: w.harmTitle, text: harm ?? '', matters: '', tone: 'fails', picture },
+  );
   return (
     <>
       {picture && (

@@ -11,7 +11,7 @@ export const showsDetails = signal(false);
 
 /** Sets the switch to the user's last choice, or turns it on for a shared address. */
 export function restoreDetails(query: URLSearchParams): void {
-  // The page writes each paused run into its address. After a reload or Back, that address is not a shared one.
+  // The page writes each run into its address. After a reload or Back, that address is not a shared one.
   const isShared = query.size > 0 && !history.state?.wasOpened;
   history.replaceState({ wasOpened: true }, '');
   showsDetails.value = isShared || readPreference(key) === 'on';

@@ -1,6 +1,6 @@
 /** The menu for sharing a run: its link, and files. */
 import { signal } from '@preact/signals';
-import { useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { words } from '../../../messages/words.ts';
 import { linkTo } from '../../../router.ts';
 import { copyText } from '../../parts/copy-text.ts';
@@ -14,11 +14,13 @@ const copied = signal(false);
 export const ExportMenu = () => {
   const w = words.value.beside;
   const field = useRef<HTMLInputElement>(null);
-  // The page's own address is outdated while the run plays.
+  // The page's own address can be a second old while the run plays.
   const link = new URL(linkTo('playground', scene.value?.query), location.href).href;
   const copy = async (): Promise<void> => {
     copied.value = await copyText(link, field.current as HTMLElement);
   };
+  // The run and the clipboard can change while the dialog is closed.
+  useEffect(() => void (copied.value = false), [exportOpen.value]);
   return (
     <Dialog open={exportOpen} title={w.shareTitle}>
       <div class="share">

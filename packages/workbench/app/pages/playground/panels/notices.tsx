@@ -6,6 +6,7 @@ import { needed } from '../../../../run/index.ts';
 import { words } from '../../../messages/words.ts';
 import { GradeLink } from '../../finish/grade-link.tsx';
 import { InlineCode } from '../../parts/inline-code.tsx';
+import { isConnected } from '../../server.ts';
 import { formatEvent } from '../format-event.ts';
 import { again, back, busy, reloadMs, scene, setup, trouble, useReference } from '../model.ts';
 import type { PlaygroundError } from '../playground-error.ts';
@@ -52,11 +53,12 @@ export const Notices = ({ hasButtons = true }: { hasButtons?: boolean }) => (
 );
 
 const current = (): Notice[] =>
-  [ofTrouble(), ofBroken(), ofThrown(), ofReload(), ofBusy()].filter((notice) => notice !== undefined);
+  [ofTrouble(), ofBroken(), ofThrown(), ofCalm(), ofReload(), ofBusy()].filter((notice) => notice !== undefined);
 
 function ofTrouble(): Notice | undefined {
   const now = trouble.value;
-  if (now === undefined) return undefined;
+  // Without the workbench, no file loads. The shell's notice says so.
+  if (now === undefined || (!isConnected.value && now.kind !== 'hung')) return undefined;
   const w = words.value.beside;
   switch (now.kind) {
     case 'hung':
@@ -152,6 +154,10 @@ function ofReload(): Notice | undefined {
     lines: [],
     button: { text: words.value.beside.hide, press: forget },
   };
+}
+
+function ofCalm(): Notice | undefined {
+  return scene.value?.isCalm ? { key: 'calm', tone: 'plain', title: words.value.beside.calm, lines: [] } : undefined;
 }
 
 function ofBusy(): Notice | undefined {

@@ -67,6 +67,8 @@ export interface Scene {
   /** The new events, or all stored events if the page's last event no longer exists. */
   newEvents: RunEvent[];
   isNewRun: boolean;
+  /** Set if the run has stayed where it was, because the command found no important event. */
+  isCalm?: true;
   /** The message of the broken invariant. */
   broken?: string;
   /** The error of a handler. `stage` is only set if the student's file of this stage has caused it. */

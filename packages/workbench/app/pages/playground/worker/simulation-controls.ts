@@ -81,8 +81,8 @@ export class SimulationControls {
         this.#opened.back();
         break;
       case 'important-event':
-        this.#opened.stepToImportantEvent();
-        break;
+        if (this.#opened.stepToImportantEvent()) break;
+        return { kind: 'scene', scene: { ...this.#scene(), isCalm: true } };
       case 'seek':
         this.#opened.seek(command.index);
         break;
@@ -112,8 +112,10 @@ export class SimulationControls {
     const session = new Session(run.setup, modules, run.actions, { about: (frame) => this.#about(frame) });
     this.#run = session;
     this.#lastReported = undefined;
-    if (index === undefined) session.goTo(run.moment);
-    else session.seek(index);
+    if (index !== undefined) return session.seek(index);
+    // Runs to the end first, so that the slider has all events and actions.
+    if (run.events) session.seek(run.events);
+    session.goTo(run.moment);
   }
 
   #about({ index, sim }: Frame): void {
@@ -142,13 +144,14 @@ export class SimulationControls {
     const { thrown, broken } = run;
     const { newEvents, isNewRun } = this.#takeNewEvents(run.happenings);
     const state = this.#selected === undefined ? undefined : run.state(this.#selected);
+    const { actions, length } = run.branch;
     return {
       view: run.view(),
       index: run.index,
       branch: run.branch.id,
       branches: run.branches.map(({ id, length, origin }) => ({ id, length, ...(origin ? { origin } : {}) })),
       actionIndexes: run.actionIndexes,
-      query: encode({ setup: run.setup, actions: run.branch.actions, moment: run.moment }),
+      query: encode({ setup: run.setup, actions, moment: run.moment, events: run.index < length ? length : undefined }),
       newEvents,
       isNewRun,
       ...(broken === undefined ? {} : { broken }),
