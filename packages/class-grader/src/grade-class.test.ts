@@ -1,7 +1,7 @@
 /** Tests which files of a class are sent to a grader, and what the reports contain. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { loadCourse } from '@weekend/workshop/marks/course';
+import { type Course, loadCourse } from '@weekend/workshop/marks/course';
 import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test, vi } from 'vitest';
@@ -121,7 +121,8 @@ test('a rule of the course applies to exactly one student', async () => {
   });
   const reportFor = async (student: string) => {
     const file = submission(`stages: 3\noverrides: { student: ${student}, mark: 7, reason: ill }`, 'course.yaml');
-    return createMarker(students, await loadCourse(file)).addMarks(await grade());
+    const course = (await loadCourse(file)) as Course;
+    return createMarker(students, course).addMarks(await grade(), course);
   };
   expect((await reportFor('2')).students.map(({ mark }) => mark?.value)).toEqual([0, 7]);
   expect((await reportFor('Kim')).warnings).toEqual([expect.stringContaining('line 2')]);

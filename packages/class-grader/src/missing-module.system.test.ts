@@ -8,7 +8,7 @@ import { createSmallClass } from '../testing/small-class.ts';
 import { listSubmittedFiles } from './missing-module.ts';
 import { listActions } from './overview/actions.ts';
 
-test('a missing module needs action until an override settles it, and the points stay', async () => {
+test('a missing module leaves the mark open until an override settles it, and a file that cannot run keeps its 0', async () => {
   const { write, result } = createSmallClass();
   const imports = {
     absent: "import './lib/logs.ts';",
@@ -29,11 +29,12 @@ test('a missing module needs action until an override settles it, and the points
   const { stdout, points } = await gradedClass(result('../class'), '--no-docker', '--course', course);
   expect(points()).toMatchObject({ absent: 0, flattened: 0, indirect: 0, types: 10, typo: 0 });
   expect(listActions(JSON.parse(stdout)).map(({ kind, name, why }) => `${kind} ${name}: ${why}`)).toEqual([
-    expect.stringMatching(/^check absent: .*"\.\/lib\/logs.ts".*contains election.ts · /),
-    expect.stringMatching(/^check flattened: .*"\.\/lib\/logs.ts".*contains election.ts, logs.ts · /),
-    expect.stringMatching(/^check indirect: .*logs.ts imports "\.\/terms.ts"/),
+    expect.stringMatching(/^blank absent: .*"\.\/lib\/logs.ts".*contains election.ts\. Restore/),
+    expect.stringMatching(/^blank flattened: .*"\.\/lib\/logs.ts".*contains election.ts, logs.ts\. Restore/),
+    expect.stringMatching(/^blank indirect: .*logs.ts imports "\.\/terms.ts"/),
+    expect.stringMatching(/^check typo: .*"\.\/logs"/),
   ]);
-  expect(readFileSync(result('class.html'), 'utf8')).toContain('href="#actions" class="urgent"><strong>3<');
+  expect(readFileSync(result('class.html'), 'utf8')).toContain('href="#actions" class="urgent"><strong>4<');
 });
 
 test('a long list of files begins with the code beside the main file, and is cut', () => {

@@ -1,29 +1,35 @@
 /** Describes how a run turns points into grades, so that another calculation never replaces grades by accident. */
 import { t } from '@weekend/messages/t';
-import { isSameRule } from '@weekend/workshop/marks/compare-rules';
+import { isSameRule, milestonesName } from '@weekend/workshop/marks/compare-rules';
 import { type Course, courseStages } from '@weekend/workshop/marks/course';
+import { parseCourse } from '@weekend/workshop/marks/parse-course';
 import type { Stage } from '@weekend/workshop/stages';
 
 /** The values by their keys in `course.yaml`. Extensions and overrides are no part of it. Results of earlier releases have only some keys. */
 export type Calculation = Readonly<Record<string, string>>;
 
-/** Without a course, the grade is the sum of the points of `stages`. */
-export function calculationOf(course: Course | undefined, stages: readonly Stage[]): Calculation {
-  const { best, late, deadline } = course ?? {};
+export function calculationOf(course: Course): Calculation {
+  const { best, late, deadline } = course;
   const namesOf = (some: readonly Stage[]): string => formatStages(some.map(({ name }) => name));
-  const weights = course?.stages.flatMap(({ stage, weight }) => (weight === 1 ? [] : `${stage.name} ${weight}`));
+  const weights = course.stages.flatMap(({ stage, weight }) => (weight === 1 ? [] : `${stage.name} ${weight}`));
   return {
-    stages: namesOf(course ? courseStages(course) : stages),
-    weights: formatStages(weights ?? []),
+    stages: namesOf(courseStages(course)),
+    weights: formatStages(weights),
     best: best ? `${best.count} × ${best.weight}: ${namesOf(best.of)}` : '',
-    milestones: course?.isMainPathOnly ? 'main-path' : 'all',
-    scale: String(
-      course?.scale ?? stages.flatMap(({ milestones }) => milestones).reduce((sum, { points }) => sum + points, 0),
-    ),
+    milestones: milestonesName(course),
+    scale: String(course.scale),
     late: late ? `${late.perDay} % / ${late.atMost} %` : '',
     deadline: late && deadline ? deadline.text : '',
   };
 }
+
+/** Returns the rules of a run without a course, or with only some of its stages: each stage gives up to 100. */
+export const defaultCourse = (stages: readonly Stage[], isMainPathOnly: boolean): Course => ({
+  ...parseCourse('', ''),
+  stages: stages.map((stage) => ({ stage, weight: 1 })),
+  isMainPathOnly,
+  scale: 100 * stages.length,
+});
 
 export const formatStages = (names: readonly string[]): string => names.toSorted().join(', ');
 

@@ -24,21 +24,19 @@ function useAsRepository(folder: string): void {
   onTestFinished(() => void vi.unstubAllEnvs());
 }
 
-test('two deadlines are named before grading, in the last line, on the class page and in the JSON', async () => {
+test('two deadlines are named in the last line, on the class page and in the JSON', async () => {
   const { write, result, folder } = createClass();
   write('course.yaml', rules(8));
   const course = write('course.private.yaml', rules(1));
   const { stdout, stderr } = await gradedClass(join(folder, 'class'), '--no-docker', '--course', course);
-  const [beforeGrading] = /^.*(?=\[1\/)/s.exec(stderr) ?? [];
   const page = readFileSync(result('class.html'), 'utf8');
-  for (const text of [beforeGrading, stderr.trim().split('\n').at(-1), page, JSON.parse(stdout).warnings.join()])
+  for (const text of [stderr.trim().split('\n').at(-1), page, JSON.parse(stdout).warnings.join()])
     expect(text).toMatch(/deadline.*course.private.yaml has 2026-12-01 \(UTC\), but course.yaml has 2026-12-08/);
 });
 
 test.each([
   ['course.yaml', 'course.private.yaml', rules(8), 'disagree'],
   ['course.private.yaml', 'course.yml', rules(8), 'disagree'],
-  ['course.private.yaml', 'course.yaml', 'stages: [', 'not compared'],
   ['course.private.yaml', 'course.yaml', rules(1), undefined],
   ['second.yaml', 'course.yaml', rules(8), undefined],
   ['second.yaml', 'course.private.yaml', rules(8), undefined],
@@ -47,7 +45,7 @@ test.each([
   const { write, run } = createClass();
   write(other, otherRules);
   const { text } = await run({ course: write(used, rules(1)) });
-  expect(/disagree|not compared/.exec(text)?.[0]).toBe(warning);
+  expect(/disagree/.exec(text)?.[0]).toBe(warning);
 });
 
 test('a run names the private files that the course’s repository would add or already tracks', async () => {

@@ -52,8 +52,8 @@ test.for<[string, Files, string, string, RegExp]>([
     'a late file of another name',
     { 'leejo_7_5_election.ts': solution(1), 'leejo_LATE_7_9_final.ts': solution(2) },
     canvas,
-    '18',
-    /gets/,
+    '',
+    /as late, but gives no time.*days-late/,
   ],
   [
     'a late report in Canvas',

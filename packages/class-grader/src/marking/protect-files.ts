@@ -20,11 +20,14 @@ const replacedNames: readonly string[] = [
 ];
 
 /** Throws if a report would replace an input, or if the first run into a folder would replace a file that no flag names. */
-export function protectFiles({ folder, out, settings }: Plan, { csv, html }: { csv?: string; html?: string }): void {
+export function protectFiles(
+  { folder, out, settings, rules }: Plan,
+  { csv, html }: { csv?: string; html?: string },
+): void {
   for (const file of [csv ?? join(out, 'class.csv'), html ?? join(out, 'class.html')]) {
     // A table or a page beside the submissions can be the report of the last run.
     const isHandIn = isInside(file, folder) && !/\.(csv|html?)$/i.test(file);
-    protectInputs(file, [settings.roster, settings.course, isHandIn ? file : undefined]);
+    protectInputs(file, [settings.roster, ...(rules?.files ?? []), isHandIn ? file : undefined]);
   }
   // An interrupted run leaves its lock, but no report.
   if (existsSync(join(out, '.lock')) || readLastReport(out)?.stages) return;

@@ -11,7 +11,7 @@ import type { Plan } from './plan.ts';
 export async function describeTrackedNames(rules: Course | undefined): Promise<string[]> {
   // A mistake in a file that this run does not use must not stop the run.
   const usual = await loadCourse().catch(() => undefined);
-  const files = [rules, usual].filter(hasNames).map(({ file }) => file);
+  const files = [rules, usual].flatMap(filesWithNames);
   return [...new Set(files)].flatMap((file) =>
     isTracked(file) ? t('course-tracked-names', { file }) : describeUnignored([file]),
   );
@@ -28,7 +28,7 @@ export const describeUnignoredClass = ({ folder, out, options }: Plan): string[]
 /** Returns a warning for each repository that Git refuses to read, because the other checks find nothing there. */
 export function describeUnreadRepositories(rules: Course | undefined): string[] {
   const env = { ...process.env, LC_ALL: 'C' };
-  const reasons = [root, ...(hasNames(rules) ? [dirname(rules.file)] : [])].flatMap((cwd) => {
+  const reasons = [...new Set([root, ...filesWithNames(rules).map((file) => dirname(file))])].flatMap((cwd) => {
     const { status, stderr } = spawnSync('git', ['ls-files'], {
       cwd,
       env,
@@ -40,8 +40,8 @@ export function describeUnreadRepositories(rules: Course | undefined): string[] 
   return [...new Set(reasons)].map((reason) => t('course-git-refused', { reason }));
 }
 
-const hasNames = (course: Course | undefined): course is Course =>
-  Boolean(course?.extensions.length || course?.overrides.length);
+const filesWithNames = (course: Course | undefined): string[] =>
+  course ? [...course.extensions, ...course.overrides].map(({ file }) => file) : [];
 
 function wouldBeAdded(path: string): boolean {
   const args = ['--literal-pathspecs', 'ls-files', '--cached', '--others', '--exclude-standard'];

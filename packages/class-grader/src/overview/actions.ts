@@ -1,7 +1,7 @@
 /** Decides which students need the mentor before their grade is final. The page and the terminal show the same list. */
 import { t } from '@weekend/messages/t';
-import type { Action, CountedReport, StudentRow } from '../report/document.ts';
-import { explainBlank, finalGrade, nameOf, notesOf } from '../report/notes.ts';
+import type { Action, CountedReport, StageResult, StudentRow } from '../report/document.ts';
+import { nameOf, notesOf } from '../report/notes.ts';
 
 const kinds: readonly Action['kind'][] = ['blank', 'unmatched', 'check', 'missing'];
 
@@ -19,18 +19,21 @@ export function listActions({ students, rosterActions = [] }: CountedReport): Ac
 
 function actionsOf(row: StudentRow): Action[] {
   const who = { student: row.student, name: nameOf(row) };
-  if (!finalGrade(row)) return [{ ...who, kind: 'blank', why: explainBlank(row) }];
+  if (row.questions) return [{ ...who, kind: 'blank', why: row.questions.join(' ') }];
 
   const overrides = row.mark?.overrides ?? [];
   if (overrides.includes('mark')) return [];
 
-  const notes = notesOf(row).join('; ');
-  const needsModule = row.stages.some((each) => 'missingModule' in each && !overrides.includes(each.stage));
-  if (needsModule) return [{ ...who, kind: 'check', why: `${notes} · ${t('hand-in-restore-module')}` }];
-
-  // An archive that could not be opened may contain more work.
-  return row.draft || row.warnings?.length ? [{ ...who, kind: 'check', why: notes }] : [];
+  const needsLook = row.draft || row.stages.some((each) => didNotRun(each) && !overrides.includes(each.stage));
+  return needsLook ? [{ ...who, kind: 'check', why: notesOf(row).join('; ') }] : [];
 }
+
+/** Returns whether a file that counts has no points because it cannot run. One stray character can cause that. */
+const didNotRun = (result: StageResult): boolean =>
+  result.kind === 'graded' &&
+  result.grade.problem !== undefined &&
+  result.grade.points.earned === 0 &&
+  result.grade.points.possible > 0;
 
 /** Returns the actions by the titles of their kinds. */
 export const groupActions = (actions: readonly Action[]): [title: string, actions: Action[]][] => [

@@ -9,7 +9,7 @@ export interface Distribution {
   bars: readonly { from: number; count: number }[];
 }
 
-/** Counts the marks, or the points without a course. Leaves out blanks, and returns `undefined` if there is no grade. */
+/** Counts the marks. Leaves out blanks, and returns `undefined` if there is no grade. */
 export function distributionOf({ students }: ClassReport): Distribution | undefined {
   const grades = students.flatMap((row) => finalGrade(row) ?? []).sort((a, b) => a.earned - b.earned);
   const [lower, upper] = [Math.floor, Math.ceil].map((round) => grades[round((grades.length - 1) / 2)]);

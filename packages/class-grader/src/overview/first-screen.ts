@@ -25,11 +25,10 @@ function chart(report: ClassReport): Html | undefined {
   if (!distribution) return undefined;
   const { median, bars } = distribution;
   const highest = Math.max(...bars.map(({ count }) => count));
-  const title = t(report.students.some(({ mark }) => mark) ? 'class-chart-marks' : 'class-chart-points');
   const columns = bars.map(({ from, count }) => {
     const label = from < median.possible ? `${from}+` : from;
     return html`<li><small>${label}</small> ${count > 0 && html`<i style="--share:${(count / highest).toFixed(3)}"></i><b>${count}</b>`}</li>`;
   });
-  return html`<figure><figcaption><b>${title}</b> <span>${t('class-median', median)}</span></figcaption>
+  return html`<figure><figcaption><b>${t('class-chart-marks')}</b> <span>${t('class-median', median)}</span></figcaption>
 <ol>${columns}</ol></figure>`;
 }

@@ -25,18 +25,18 @@ test('each student who needs action counts once, and a low or settled grade need
   const { counted } = await run({ roster, course });
   expect(listActions(counted).map(({ kind, name }) => `${kind} ${name}`)).toEqual([
     'blank broken',
+    'blank partly',
     'blank unknown',
     'unmatched twice',
     'unmatched twice1',
     'unmatched stranger',
-    'check partly',
     'check entered',
     'missing absent',
   ]);
   const page = classPage(counted, 'class', String);
   expect(page).toMatch(/href="#actions" class="urgent"><strong>8<.*cannot open work.zip[^\n]*Export the roster/s);
   for (const [, id] of page.matchAll(/href="#(.*?)"/g)) expect(page).toContain(`id="${id}"`);
-  expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade (2): broken; unknown\n');
+  expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade (3): broken; partly; unknown\n');
 });
 
 test('a first run has no changes, later first grades take one line, and a removed submission needs action although the roster has its grade', async () => {
@@ -67,7 +67,7 @@ test('the chart has a bar for each tenth and one for the highest mark, and a bla
 test.for([
   ['Student,ID,SIS User ID,SIS Login ID,Section\nAda,41,7001,alove,Lab 2', 'Lab 2,alove', /alove<.*<td>Lab 2</],
   ['氏名,学籍番号,クラス\nAda,0047,=<b>', "'=<b>,'0047", /0047<.*<td>=&lt;b&gt;</],
-  ['Name,Email\nAda,al@example.org', ',al@example.org', /student<\/th><th class="n">points.*al@example.org</s],
+  ['Name,Email\nAda,al@example.org', ',al@example.org', /student<\/th><th class="n">mark.*al@example.org</s],
 ] as const)('the page and the last columns show the section and the login of %j', async ([roster, cells, shown]) => {
   const { write, run } = createSmallClass();
   write('class/Ada/election.ts', solution(1));

@@ -9,20 +9,11 @@ export function groupByMistake(students: readonly StudentRow[]): MistakeGroup[] 
   for (const { student, stages } of students)
     for (const result of stages) {
       if (result.kind !== 'graded' || result.grade.problem !== undefined) continue;
-      const { mistakes, openStep, unwritten } = classifyFailures(result.grade);
-      const [first] = mistakes;
+      const [first] = classifyFailures(result.grade).mistakes;
       if (!first) continue;
-      const milestones = result.grade.milestones.flatMap(({ id, failure }) =>
-        id === first.id || (failure && !unwritten.includes(id)) ? id : [],
-      );
-      const key = JSON.stringify([result.stage, milestones, openStep]);
-      const group = groups.get(key) ?? {
-        stage: result.stage,
-        milestones,
-        ...(openStep && { openStep }),
-        students: [],
-        failures: [],
-      };
+      const milestones = result.grade.milestones.flatMap(({ id, passed }) => (passed ? [] : id));
+      const key = JSON.stringify([result.stage, milestones]);
+      const group = groups.get(key) ?? { stage: result.stage, milestones, students: [], failures: [] };
       group.students.push(student);
       group.failures.push(first.failure);
       groups.set(key, group);

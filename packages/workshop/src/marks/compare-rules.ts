@@ -1,5 +1,5 @@
 /** Compares the rules that two course files set for all students. Spelling, order and stated defaults make no difference. */
-import type { Course } from './rules.ts';
+import type { Course, Milestones } from './rules.ts';
 import { parseDeadline } from './time.ts';
 
 /** Returns each key whose meaning differs, with its value in both files. */
@@ -19,13 +19,15 @@ export function isSameRule(key: string, one = '', other = ''): boolean {
   return key === 'deadline' ? readTime(one) === readTime(other) : one === other;
 }
 
+export const milestonesName = ({ isMainPathOnly }: Course): Milestones => (isMainPathOnly ? 'main-path' : 'all');
+
 function formatRules(course: Course): Record<string, string | undefined> {
   const { stages, best, late } = course;
   const list = (items: readonly string[]): string => `[${items.toSorted().join(', ')}]`;
   return {
     stages: list(stages.map(({ stage, weight }) => (weight === 1 ? stage.number : `${stage.number} × ${weight}`))),
     best: best && `{ count: ${best.count}, of: ${list(best.of.map(({ number }) => number))}, weight: ${best.weight} }`,
-    milestones: course.isMainPathOnly ? 'main-path' : 'all',
+    milestones: milestonesName(course),
     scale: String(course.scale),
     deadline: course.deadline?.text,
     timezone: course.timezone,

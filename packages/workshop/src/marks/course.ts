@@ -8,27 +8,39 @@ import { UserError } from '../errors.ts';
 import { decodeUnicode } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
-import { compareRules } from './compare-rules.ts';
 import { courseFileNames as sharedNames } from './course-file-names.ts';
-import type { Course } from './rules.ts';
+import type { Course, Milestones } from './rules.ts';
 
 export { courseFileName } from './course-file-names.ts';
-export type { Course } from './rules.ts';
+export type { Course, Milestones } from './rules.ts';
 
 const privateName = 'course.private.yaml';
 
-/** Reads the given file, or `course.yaml` or `course.yml` in the current folder or the root. Returns `undefined` if there is none. */
-export async function loadCourse(given?: string): Promise<Course | undefined> {
-  const usualFiles = ['.', root].flatMap((folder) => sharedNames.map((name) => resolve(folder, name)));
-  const file = given ?? usualFiles.find((each) => existsSync(each));
-  return file === undefined ? undefined : readCourse(file);
+/**
+ * Reads the given file, or `course.yaml` or `course.yml` in the current folder or the root. Returns `undefined` if there is none.
+ * The private file is read only if it is given, and then together with the shared file beside it.
+ * `milestones`: what counts if the course does not say it.
+ */
+export async function loadCourse(given?: string, milestones?: Milestones): Promise<Course | undefined> {
+  const file = given ?? findFile(['.', root], sharedNames);
+  if (file === undefined) return undefined;
+
+  // Loaded late, so that its libraries do not slow down commands without a course.
+  const { parseCourse, parsePrivateFile } = await import('./parse-course.ts');
+  const shared = basename(file) === privateName ? findFile([dirname(file)], sharedNames) : undefined;
+  if (shared === undefined) return parseCourse(readText(file), file, milestones);
+  return parsePrivateFile(readText(file), file, parseCourse(readText(shared), shared, milestones), milestones);
 }
 
-async function readCourse(file: string): Promise<Course> {
-  // Loaded late, so that its libraries do not slow down commands without a course.
-  const { parseCourse } = await import('./parse-course.ts');
-  return parseCourse(readText(file), file);
+/** Returns the file that a mentor's command loads: the private file if it is beside the shared one. A file of another name stands alone. */
+export function findMentorFile(given?: string): string | undefined {
+  const file = given ?? findFile(['.', root], sharedNames) ?? findFile(['.', root], [privateName]);
+  const isShared = file !== undefined && sharedNames.includes(basename(file)) && existsSync(file);
+  return (isShared && findFile([dirname(file)], [privateName])) || file;
 }
+
+const findFile = (folders: readonly string[], names: readonly string[]): string | undefined =>
+  folders.flatMap((folder) => names.map((name) => resolve(folder, name))).find((file) => existsSync(file));
 
 /** Returns the stages that can count, in their order. */
 export const courseStages = (course: Course): Stage[] =>
@@ -39,29 +51,6 @@ export function formatCourse(course: Course | undefined): string {
   if (!course) return t('course-contained-default');
   const numbers = courseStages(course).map(({ number }) => number);
   return t('course-contained', { file: course.file, stages: numbers.join(', ') });
-}
-
-/** Returns a warning if the shared course file is used although the private copy, with the rules for single students, is beside it. */
-export function describeUnusedCopy(course: Course | undefined): string[] {
-  if (!course || !sharedNames.includes(basename(course.file))) return [];
-  const copy = resolve(dirname(course.file), privateName);
-  return existsSync(copy) ? [t('course-unused-copy', { file: basename(course.file), copy })] : [];
-}
-
-/** Returns a warning for each rule in which the shared course file and the private copy beside it differ. `course` is either of them. */
-export async function describeDifferentRules(course: Course | undefined): Promise<string[]> {
-  if (!course) return [];
-  const file = basename(course.file);
-  const otherNames = file === privateName ? sharedNames : sharedNames.includes(file) ? [privateName] : [];
-  const path = otherNames.map((name) => resolve(dirname(course.file), name)).find((each) => existsSync(each));
-  if (!path) return [];
-  const names = { file, other: basename(path) };
-  try {
-    return compareRules(course, await readCourse(path)).map((rule) => t('course-differs', { ...names, ...rule }));
-  } catch (error) {
-    // A mistake in the file that this run does not use must not stop the run.
-    return [t('course-not-compared', { ...names, why: (error as Error).message })];
-  }
 }
 
 export interface CourseSection {
