@@ -12,7 +12,7 @@ import {
   type RejectedRequest,
 } from '@weekend/client/gateway';
 import type { Request } from '@weekend/raft';
-import { maxRequestsInFlight, maxUnreadBytes, slowReaderTimeout } from './limits.ts';
+import { frameTimeout, maxRequestsInFlight, maxUnreadBytes, slowReaderTimeout } from './limits.ts';
 import { ProgramReads, type Readers } from './reads/program-reads.ts';
 import { validateRequest } from './requests/validate-request.ts';
 
@@ -36,6 +36,7 @@ export class ClientConnection {
   #requestsInFlight = 0;
   #queuedRequests: Request[] = [];
   #slowReaderTimer: NodeJS.Timeout | undefined;
+  #frameTimer: NodeJS.Timeout | undefined;
   #isPausedByNode = false;
 
   constructor(socket: Socket, options: ClientConnectionOptions) {
@@ -47,6 +48,7 @@ export class ClientConnection {
     socket.on('drain', () => this.#onDrain());
     socket.on('close', () => {
       clearTimeout(this.#slowReaderTimer);
+      this.#stopFrameTimer();
       options.onClose();
     });
   }
@@ -82,7 +84,11 @@ export class ClientConnection {
 
   read(chunk: Buffer): void {
     try {
-      for (const text of this.#reader.frames(chunk)) this.#handleFrame(JSON.parse(text));
+      for (const text of this.#reader.frames(chunk)) {
+        this.#stopFrameTimer();
+        this.#handleFrame(JSON.parse(text));
+      }
+      this.#watchPartialFrame();
     } catch (error) {
       const isClientError =
         error instanceof OversizedFrame || error instanceof SyntaxError || error instanceof InvalidFrame;
@@ -146,6 +152,18 @@ export class ClientConnection {
   #pauseOrResume(): void {
     if (this.#isPausedByNode || this.#slowReaderTimer || this.#queuedRequests.length > 0) this.#socket.pause();
     else this.#socket.resume();
+    this.#watchPartialFrame();
+  }
+
+  /** Limits the time for an unfinished frame. The time starts again after the node has paused the connection. */
+  #watchPartialFrame(): void {
+    if (!this.#reader.hasPartialFrame || this.#socket.isPaused() || this.#socket.destroyed) this.#stopFrameTimer();
+    else this.#frameTimer ??= setTimeout(() => this.#socket.destroy(), frameTimeout);
+  }
+
+  #stopFrameTimer(): void {
+    clearTimeout(this.#frameTimer);
+    this.#frameTimer = undefined;
   }
 }
 

@@ -70,6 +70,10 @@ export class FrameReader {
     this.#reader = new ByteFrameReader(limit);
   }
 
+  get hasPartialFrame(): boolean {
+    return this.#reader.hasPartialFrame;
+  }
+
   *frames(chunk: Buffer): Generator<string> {
     for (const frame of this.#reader.frames(chunk)) yield frame.toString('utf8');
   }
