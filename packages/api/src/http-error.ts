@@ -1,5 +1,11 @@
 /** Converts errors to HTTP responses with a status and a message. */
-import { RequestFailed, RequestNotSupported, RequestRefused, WriteOutcomeUnknown } from '@weekend/client/gateway';
+import {
+  RequestFailed,
+  RequestNotSupported,
+  RequestRefused,
+  StoreIsFull,
+  WriteOutcomeUnknown,
+} from '@weekend/client/gateway';
 import { type HeaderFields, type RawResponse, textResponse } from './routes/responses.ts';
 
 export class HttpError extends Error {
@@ -28,6 +34,7 @@ export const internalErrorText = 'Internal server error. The log of the node has
 export function errorResponse(error: unknown): RawResponse {
   if (error instanceof HttpError) return textResponse(error.status, error.message, error.headers);
   if (error instanceof RequestNotSupported) return textResponse(501, error.message);
+  if (error instanceof StoreIsFull) return textResponse(507, error.message);
   if (error instanceof RequestRefused || error instanceof WriteOutcomeUnknown) return textResponse(500, error.message);
   if (error instanceof RequestFailed) return textResponse(500, 'No cluster leader');
   console.error(error);

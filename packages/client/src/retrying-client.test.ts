@@ -1,7 +1,7 @@
 /** Tests the receiver and id of each retry, and the errors of failed requests. */
 import type { Answer, LockRequest, Request } from '@weekend/raft';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { RequestFailed, WriteOutcomeUnknown } from './errors.ts';
+import { RequestFailed, StoreIsFull, WriteOutcomeUnknown } from './errors.ts';
 import { RetryingClient } from './retrying-client.ts';
 
 beforeEach(() => vi.useFakeTimers());
@@ -174,4 +174,30 @@ test('a closed client rejects further requests at once, and starts no timer', as
   client.close();
   await expect(client.write(write, 10_000)).rejects.toThrow(RequestFailed);
   expect([sent, vi.getTimerCount()]).toEqual([[], 0]);
+});
+
+test('a first write that is too old gets a newer index, unless it may have been applied', async () => {
+  const { asker: client, carrier: connection, sent, last } = createClient();
+  const tooOld = (index: number) =>
+    client.onReply({ kind: 'NodeReply', id: last().request.id, answer: { kind: 'too-old', index } });
+  const outcome = expect(client.write(write, 1_000)).rejects.toThrow(WriteOutcomeUnknown);
+  tooOld(6_000);
+  client.onLost(connection);
+  tooOld(12_000);
+  client.onLost(connection);
+  vi.advanceTimersByTime(1_100);
+  expect(sent.map(({ request }) => request)).toMatchObject([0, 6_000, 6_000, 6_000].map((since) => ({ since })));
+  await outcome;
+});
+
+test.for([
+  [0, StoreIsFull],
+  [1, WriteOutcomeUnknown],
+] as const)('a full store refuses a write after %i tries without a response', async ([lostTries, error]) => {
+  const { asker: client, carrier: connection, last } = createClient();
+  const pendingWrite = client.write(write, 1_000);
+  if (lostTries > 0) client.onLost(connection);
+  client.onReply({ kind: 'NodeReply', id: last().request.id, answer: { kind: 'full', limit: 'size', amount: 7e6 } });
+  await expect(pendingWrite).rejects.toThrow(error);
+  await expect(pendingWrite).rejects.toThrow('the store is full (quota: 7 MB). Delete keys');
 });

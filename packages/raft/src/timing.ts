@@ -9,8 +9,11 @@ export const heartbeatInterval = 50;
 /** The time between two parts of a snapshot that a node writes. Clients' writes continue in between. A part has about 1 MB. */
 export const writePartInterval = 10;
 
-/** The minimum time between two parts of 1 MB that a leader sends to a node which needs its snapshot or is not a voter yet. */
-export const catchUpInterval = 50;
+/**
+ * Returns the minimum time between two parts of 1 MB that a leader sends to a node which needs its snapshot or is not a voter yet.
+ * It is 50 ms of real time with any timeout factor, because the node must receive data faster than the clients write it.
+ */
+export const catchUpInterval = (timeoutFactor = 1): number => 50 / timeoutFactor;
 
 /** The time without a reply after which a leader sends only heartbeats to a node. */
 export const silenceTimeout = 200;

@@ -1,5 +1,5 @@
 /** Validates the requests of client programs before they reach a handler, and removes unknown fields. */
-import type { ClientOperation, ReadMode, Request, RequestId } from '@weekend/raft';
+import type { ClientOperation, DatedRequest, ReadMode, Request, RequestId } from '@weekend/raft';
 import { maxKeyBytes, maxSessionNameLength, maxValueBytes } from '../limits.ts';
 
 export type ValidatedRequest = { kind: 'request'; request: Request } | { kind: 'refused'; id: RequestId; why: string };
@@ -13,12 +13,11 @@ export function validateRequest(message: unknown): ValidatedRequest | undefined 
   const id = validateId(message.id);
   if (!id || !isObject(message.ask)) return undefined;
   const why = findError(message.ask);
-  return why === undefined
-    ? {
-        kind: 'request',
-        request: { kind: 'Request', id, ask: removeUnknownFields(message.ask as unknown as ClientOperation) },
-      }
-    : { kind: 'refused', id, why };
+  if (why !== undefined) return { kind: 'refused', id, why };
+  const ask = removeUnknownFields(message.ask as unknown as ClientOperation);
+  const request: Request & DatedRequest = { kind: 'Request', id, ask };
+  if (isCount(message.since)) request.since = message.since;
+  return { kind: 'request', request };
 }
 
 function validateId(id: unknown): RequestId | undefined {

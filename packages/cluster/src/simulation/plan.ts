@@ -72,6 +72,8 @@ export interface Plan {
   probes: readonly Probe[];
   /** Small limits, so that a short run has snapshots and messages in several parts. */
   limits: { compactAfter: number; chunkSize: number; maxEntriesSize: number };
+  /** The maximum size of the store in bytes. Only tests set it, because the probes need room for their writes. */
+  quota?: number;
   holdTimeout: Millis;
   maxNetworkDelay: Millis;
   clients: number;

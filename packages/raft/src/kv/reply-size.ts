@@ -14,7 +14,7 @@ const overhead = 100;
 /** No reply can contain more keys than this. */
 export const maxReplyKeys = Math.floor(maxReplySize / overhead);
 
-export function sizeOfPairs(pairs: readonly Pair[]): number {
+export function sizeOfPairs(pairs: readonly Pick<Pair, 'key' | 'value'>[]): number {
   let size = 0;
   for (const { key, value } of pairs) size += key.length + value.length + overhead;
   return size;

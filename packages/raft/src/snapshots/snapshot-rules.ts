@@ -5,7 +5,7 @@ import type { Extension } from '../rules.ts';
 import { sizeOf } from '../runtime/message-size.ts';
 import { catchUpInterval } from '../timing.ts';
 import { needsNextChunk, sendsSnapshot, withoutCompacted } from './compacted.ts';
-import { startSnapshot, weighKeyChanges, writeSnapshot } from './write-snapshot.ts';
+import { hasShrunk, startSnapshot, weighKeyChanges, writeSnapshot } from './write-snapshot.ts';
 
 export const snapshotRules =
   (chunkSize: number): Extension =>
@@ -32,7 +32,8 @@ export const snapshotRules =
           return restoreLocks(state);
         case 'InstallSnapshotReply':
           stages.snapshots?.onInstallSnapshotReply(state, from, message, world);
-          if (needsNextChunk(state, from, message)) world.setTimer('snapshot', catchUpInterval);
+          if (needsNextChunk(state, from, message))
+            world.setTimer('snapshot', catchUpInterval(state.clusterTimeoutFactor));
           return undefined;
         default:
           return inner.deliver(node, from, message);
@@ -54,7 +55,8 @@ export const snapshotRules =
     applyCommitted(node) {
       const before = node.state.lastApplied;
       inner.applyCommitted(node);
-      if (node.state.lastApplied > before) startSnapshot(node.stages, node.state, node.world);
+      // A deletion can be the last write, and arrive while the node is busy with an earlier snapshot.
+      if (node.state.lastApplied > before || hasShrunk(node.state)) startSnapshot(node.stages, node.state, node.world);
     },
 
     apply(node, entry, index) {

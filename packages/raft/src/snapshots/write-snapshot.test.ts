@@ -54,10 +54,27 @@ function startsWith(state: State, changes: Partial<State>): boolean {
 test('a log with large entries is compacted only if it is three times as large as the store', () => {
   const million = 1024 * 1024;
   const state = nodeWith(60, million);
-  // The store is measured again after each 64 MB.
-  const sizes = [64, 128, 191, 192];
+  const sizes = [64, 128, 180, 181];
   expect(sizes.map((size) => startsWith(state, { appliedSize: size * million }))).toEqual([false, false, false, true]);
-  expect(startsWith(nodeWith(60, million), { appliedSize: 180 * million })).toBe(true);
+});
+
+const usage = { quota: 1e9, freeDisk: 1e9, size: 0, peakSize: 0 };
+
+test.for([
+  { size: 10e6, peakSize: 21e6, isDue: true },
+  { size: 10e6, peakSize: 20e6, isDue: false },
+  { size: 0, peakSize: 8e6, isDue: false },
+  { size: 0, peakSize: 8e6, quota: 10e6, isDue: true },
+  { size: 10e6, peakSize: 21e6, freeDisk: 59e6, isDue: false },
+])('deletions cause a snapshot if it frees much and fits on the disk: %j', ({ isDue, ...fields }) => {
+  const state = nodeWith(1, 1);
+  expect(startsWith(state, { usage: { ...usage, ...fields } })).toBe(isDue);
+  expect(state.usage?.peakSize).toBe(isDue ? fields.size : fields.peakSize);
+});
+
+test.for([{ quota: 1e6 }, { freeDisk: 24e6 }])('a node with %j compacts a smaller log', (fields) => {
+  const starts = (appliedSize: number) => startsWith(nodeWith(1, 1), { appliedSize, usage: { ...usage, ...fields } });
+  expect([starts(6e6 - 1), starts(6e6)]).toEqual([false, true]);
 });
 
 test.for([

@@ -99,7 +99,11 @@ const isRead = (request: Operation): boolean =>
 
 /** The API promises that a request with one of these responses did nothing. */
 const hadNoEffect = ({ status, text }: HttpResult): boolean =>
-  status === 'refused' || status === 429 || status === 501 || /^No cluster leader|must support sessions/.test(text);
+  status === 'refused' ||
+  status === 429 ||
+  status === 501 ||
+  status === 507 ||
+  /^No cluster leader|must support sessions/.test(text);
 
 const isAnswered = ({ end }: Call): boolean =>
   end !== undefined &&

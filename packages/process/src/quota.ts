@@ -1,0 +1,39 @@
+/** Finds out how much data this node has room for. */
+import { statfsSync } from 'node:fs';
+import { totalmem } from 'node:os';
+import { getHeapStatistics } from 'node:v8';
+
+export interface Quota {
+  bytes: number;
+  freeDisk(): number;
+}
+
+/** A node also keeps its log and two snapshots. With zero bytes as values, its heap reaches 33 times the size of the store. */
+const memoryRatio = 40;
+
+/** How long a measurement of the disk is used, in milliseconds. */
+const diskCacheTime = 20;
+
+/** `megabytes` replaces the default quota. */
+export function createQuota(data: string, nodes: number, megabytes: number | undefined): Quota {
+  // A node cannot see whether the containers of its peers run on the same computer, so it leaves a share for each node.
+  const share = totalmem() / nodes;
+  const memory = Math.min(share, getHeapStatistics().heap_size_limit, process.constrainedMemory() || share);
+  let freeBytes = Number.MAX_SAFE_INTEGER;
+  let measuredAt = Number.NEGATIVE_INFINITY;
+  return {
+    bytes: 1e6 * (megabytes ?? Math.ceil(memory / memoryRatio / 1e6)),
+    freeDisk() {
+      if (performance.now() - measuredAt < diskCacheTime) return freeBytes;
+      measuredAt = performance.now();
+      try {
+        const { bavail, bsize } = statfsSync(data);
+        freeBytes = bavail * bsize;
+      } catch (error) {
+        // The folder is missing or its disk has failed. The next save reports that as a failure of the disk.
+        if ((error as NodeJS.ErrnoException).syscall !== 'statfs') throw error;
+      }
+      return freeBytes;
+    },
+  };
+}
