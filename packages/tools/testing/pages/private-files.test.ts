@@ -2,13 +2,14 @@
 import { expect, test } from 'vitest';
 import { commandsIn, isPlaceholder, pages } from './documents.ts';
 
-test.each(['en', 'ja'])('in %s, only the ignored copy of the course is inside the repository', (language) => {
+test.each(['en', 'ja'])('in %s, the commands name no file inside the repository', (language) => {
   const paths = pages
     .filter(({ path }) => path.startsWith(`docs/mentor/${language}/`))
     .flatMap(({ text }) => commandsIn(text))
     .filter(({ line }) => line.includes('weekend class'))
     .flatMap(({ line }) => line.match(/(?<= (grade|interview|gradescope|--(roster|course|out|csv|html)) )\S+/g) ?? []);
-  expect(paths.filter((path) => !path.startsWith('../') && !isPlaceholder(path))).toEqual(['course.private.yaml']);
+  expect(paths).toContain('../marks/submissions');
+  expect(paths.filter((path) => !path.startsWith('../') && !isPlaceholder(path))).toEqual([]);
 });
 
 test('the kit and the slides are built outside the repository', () => {
