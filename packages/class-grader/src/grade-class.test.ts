@@ -93,7 +93,7 @@ test('a second report deletes the outdated pages, but not the mentor’s copy of
   const report = await grade();
   await writeReports(report, report, 'class', { out });
   cpSync(join(out, 'students/1-ada.html'), join(out, 'students/1-ada-sent.html'));
-  const smaller = { ...report, students: report.students.slice(1) };
+  const smaller = { ...report, students: report.students.slice(1), similar: [], likeReference: [] };
   await writeReports(smaller, smaller, 'class', { out });
   expect(readdirSync(join(out, 'students'))).toEqual(['1-ada-sent.html', '1-ben.html']);
   expect(readdirSync(join(out, 'comparisons'))).toEqual(['1-ben.html']);

@@ -18,14 +18,35 @@ export function comparisonTable(
   const rows = comparison.functions
     .filter(({ same, yours }) => !same || yours.some(isMarked))
     .map(
-      ({ name, yours, solution }) => html`<tr><th colspan="2">${name}</th></tr>
-<tr><td>${codeBlock(addColors(yours), `${stage.name}.ts`, marked)}</td><td>${codeBlock(addColors(solution), solution[0]?.file ?? '')}</td></tr>
-`,
+      ({ name, yours, solution }): Row => ({
+        name,
+        left: coloredCode(yours, `${stage.name}.ts`, marked),
+        right: coloredCode(solution, solution[0]?.file ?? ''),
+      }),
     );
-  const table = html`<table class="functions"><tr><th>${owner}</th><th>${t('comparison-solution-column')}</th></tr>
-${rows}</table>`;
+  const table = sideBySide(owner, t('comparison-solution-column'), rows);
   return html`${describeComparison(comparison).map((text) => html`<p>${text}</p>`)}${rows.length > 0 && table}`;
 }
+
+interface Row {
+  name: string;
+  left: Html;
+  right: Html;
+}
+
+export const sideBySide = (leftHeading: string, rightHeading: string, rows: readonly Row[]): Html =>
+  html`<table class="functions"><tr><th>${leftHeading}</th><th>${rightHeading}</th></tr>
+${rows.map(
+  ({ name, left, right }) => html`<tr><th colspan="2">${name}</th></tr>
+<tr><td>${left}</td><td>${right}</td></tr>
+`,
+)}</table>`;
+
+export const coloredCode = (lines: readonly ComparedLine[], mainFile: string, marked: readonly CodeLine[] = []): Html =>
+  codeBlock(addColors(lines), mainFile, marked);
+
+export const linesOf = (file: string, source: string): ComparedLine[] =>
+  source.split(/\r\n?|\n/).map((text, i) => ({ file, line: i + 1, text, differs: false }));
 
 function addColors(lines: readonly ComparedLine[]): (ComparedLine & { colored: Html })[] {
   const code = lines.map(({ text }) => text).join('\n');

@@ -10,14 +10,32 @@ import type { AnyNode, AssignmentExpression } from 'acorn';
 export const sequenceLength = 8;
 
 /** Returns no fingerprints for a file with a syntax error. `knownNames`: the names of properties that keep their meaning. */
-export function fingerprints(text: string, knownNames: ReadonlySet<string>): string[] {
-  const labels: string[] = [];
+export const fingerprints = (text: string, knownNames: ReadonlySet<string>): string[] =>
+  toFingerprints(listNodes(text), knownNames);
+
+/** Returns the numbers of the lines on which a node of one of the `wanted` fingerprints begins. */
+export function findLines(text: string, knownNames: ReadonlySet<string>, wanted: ReadonlySet<string>): Set<number> {
+  const nodes = listNodes(text);
+  const found = toFingerprints(nodes, knownNames).flatMap((print, i) =>
+    wanted.has(print) ? nodes.slice(i, i + sequenceLength) : [],
+  );
+  return new Set(found.flatMap(({ loc }) => loc?.start.line ?? []));
+}
+
+/** Returns the nodes that count, in the order of the text. */
+function listNodes(text: string): AnyNode[] {
+  const nodes: AnyNode[] = [];
   const pending: AnyNode[] = parseSource(text)?.body.toReversed() ?? [];
   for (let node = pending.pop(); node; node = pending.pop()) {
     if (/^Import|^ExportSpecifier/.test(node.type) || isUnwrittenMethod(node)) continue;
-    if (!/^(Block|Expression|Empty)Statement$|^Export/.test(node.type)) labels.push(labelOf(node, knownNames));
+    if (!/^(Block|Expression|Empty)Statement$|^Export/.test(node.type)) nodes.push(node);
     for (const child of childrenOf(node).sort((a, b) => b.start - a.start)) pending.push(child);
   }
+  return nodes;
+}
+
+function toFingerprints(nodes: readonly AnyNode[], knownNames: ReadonlySet<string>): string[] {
+  const labels = nodes.map((node) => labelOf(node, knownNames));
   return labels.slice(sequenceLength - 1).map((_, i) => labels.slice(i, i + sequenceLength).join(' '));
 }
 

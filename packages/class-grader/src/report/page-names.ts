@@ -29,9 +29,11 @@ export function removeOutdatedPages(folder: string, current: readonly string[], 
   const [students, highest] = [new Set(known.map(withoutNumber)), highestNumber(known)];
   for (const name of existsSync(folder) ? listFolder(folder) : []) {
     const isOutdated = !current.includes(name) && students.has(withoutNumber(name)) && numberOf(name) <= highest;
-    if (isOutdated && tryRead(join(folder, name)).includes('<title>Raft Weekend · ')) rmSync(join(folder, name));
+    if (isOutdated && isOurPage(join(folder, name))) rmSync(join(folder, name));
   }
 }
+
+export const isOurPage = (file: string): boolean => tryRead(file).includes('<title>Raft Weekend · ');
 
 const numberOf = (name: string): number => Number.parseInt(name, 10);
 
