@@ -3,7 +3,7 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { type Board, openBoard } from '@weekend/progress-board/server';
+import { type Board, type BoardAddress, BoardIsRunning, openBoard } from '@weekend/progress-board/server';
 import { UserError } from '@weekend/workshop/errors';
 import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
 import { loadCourse } from '@weekend/workshop/marks/course';
@@ -22,7 +22,15 @@ export interface BoardCommandOptions {
 /** Runs until Ctrl-C. The data is saved for the next start. */
 export async function classBoard({ port, lan = false }: BoardCommandOptions): Promise<ExitCode> {
   const board = await opened(port, lan);
-  print(invitation(board, lan));
+  print(
+    [
+      colorize('bold', t('board-open')),
+      '',
+      ...formatLinks(board),
+      '',
+      ...wrapText(t(lan ? 'board-lan' : 'board-alone'), '  '),
+    ].join('\n'),
+  );
   return interruptible(t('board-closed'), async (signal) => {
     await new Promise((resolve) => signal.addEventListener('abort', resolve, { once: true }));
     await board.close();
@@ -43,6 +51,10 @@ async function opened(port: number, lan: boolean): Promise<Board> {
       language: language(),
     });
   } catch (error) {
+    if (error instanceof BoardIsRunning)
+      throw new UserError(
+        [t('board-running'), ...(error.address ? ['', ...formatLinks(error.address)] : [])].join('\n'),
+      );
     const { code } = error as NodeJS.ErrnoException;
     if (code === 'EADDRINUSE') throw new UserError(t('board-port-taken', { port }));
     if (code === 'EACCES')
@@ -53,20 +65,16 @@ async function opened(port: number, lan: boolean): Promise<Board> {
   }
 }
 
-function invitation({ port, code, mentorKey }: Board, lan: boolean): string {
-  const hosts = lan ? addresses() : ['127.0.0.1'];
-  const joins = hosts.map((host) => `    ${weekendCommand()} join ${host}:${port}/${code} --name YOUR-NAME`);
+function formatLinks({ host, port, code, mentorKey }: BoardAddress): string[] {
+  const hosts = host === '0.0.0.0' ? addresses() : [host];
+  const joins = hosts.map((each) => `    ${weekendCommand()} join ${each}:${port}/${code} --name YOUR-NAME`);
   return [
-    colorize('bold', t('board-open')),
-    '',
     `  ${t('board-students')}`,
     ...joins,
     '',
     `  ${t('board-mentor')}`,
     `    http://127.0.0.1:${port}/?key=${mentorKey}`,
-    '',
-    ...wrapText(t(lan ? 'board-lan' : 'board-alone'), '  '),
-  ].join('\n');
+  ];
 }
 
 /** Returns the addresses of this computer on the local network. */

@@ -46,3 +46,8 @@ test('a student who leaves during a report is not joined again', async () => {
   await reportProgress(undefined, file);
   expect(readMembership(file)).toBeUndefined();
 });
+
+test('a student whom the board does not know is told to join again', async () => {
+  vi.stubGlobal('fetch', async () => Response.json({ refused: '', reason: { id: 'not-joined' } }, { status: 403 }));
+  expect(await reportProgress(undefined, joinBoard())).toContain('Join again');
+});

@@ -7,6 +7,7 @@ export const boardWords = {
   'board-lan': 'Press Ctrl-C to close the board.',
   'board-alone':
     'Only this machine can reach the board. Use --lan to open it to the local network. Press Ctrl-C to close it.',
+  'board-running': 'Cannot open a second board: the board of this folder is already running.',
   'board-closed': 'The board is closed. Its data is saved.',
   'board-joined':
     'You joined the board as {name}. Your mentor sees your step, your time on it, your passed milestones and skipped stages, and whether your file loads, crashes or breaks a rule. No code and no answers are sent. If you join a table later, your node’s role, its messages and the lines that you type are sent too. To stop sharing your progress, run "{command}".',
