@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
+import { readPage, talkPages } from '../pages.ts';
 import { groupByDay, writeIndex } from './index-page.ts';
 
 test('a talk belongs to the day of its first link, and a talk without a link comes last', () => {
@@ -22,7 +23,7 @@ test.for([
 ] as const)('the index in %s has four days, and no dead link', { tags: ['house-rules'] }, ([language, day, title]) => {
   const folder = temporaryFolder();
   writeFileSync(join(folder, '03-raft.pdf'), '');
-  writeIndex(folder, language);
+  writeIndex(folder, language, talkPages());
 
   const html = readFileSync(join(folder, 'index.html'), 'utf8');
   const days = html.match(/<h3>.*?<\/ul>/gs) ?? [];
@@ -30,3 +31,15 @@ test.for([
   expect(days[0]).toMatch(new RegExp(`<h3>${day}</h3>.*>${title}<`, 's'));
   expect(html.match(/[\w-]+\.pdf|index\.html/g)).toEqual(['03-raft.pdf']);
 });
+
+test.for(['en', 'ja'] as const)(
+  'the index in %s lists all talks in the order of the run sheets',
+  { tags: ['house-rules'] },
+  (language) => {
+    const folder = temporaryFolder();
+    writeIndex(folder, language, talkPages());
+    const planned = new Set(readPage({ source: `mentor/${language}/01-timetable.md` }).match(/(?<=\(talks\/)[\w-]+/g));
+    const listed = readFileSync(join(folder, 'index.html'), 'utf8').match(/(?<=href=")[\w-]+(?<!-all)(?=\.html)/g);
+    expect(listed).toEqual([...planned]);
+  },
+);

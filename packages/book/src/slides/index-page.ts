@@ -3,15 +3,15 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { escapeHtml } from '@weekend/protocol/escape-html';
 import { type Language, siteMessages } from '../languages.ts';
-import { type Page, pages, readPage, talkPages } from '../pages.ts';
+import { type Page, pages, readPage } from '../pages.ts';
 
 /** Writes `index.html` into the folder of one language's slides. It links to a PDF or to the book only if that file exists. */
-export function writeIndex(folder: string, language: Language): void {
+export function writeIndex(folder: string, language: Language, allTalks: readonly Page[]): void {
   const chapters = pages().filter((page) => page.part === 'chapter' && page.language === language);
   if (chapters.length === 0) return;
 
   const messages = siteMessages[language];
-  const talks = talkPages().filter((page) => page.language === language);
+  const talks = allTalks.filter((page) => page.language === language);
   const sheets = readPage({ source: `mentor/${language}/01-timetable.md` });
   const days = [...groupByDay(talks, sheets)].map(
     ([day, own]) => `<h3>${escapeHtml(day || messages.otherTalks)}</h3>\n<ul>${formatItems(own, folder)}</ul>`,
@@ -30,7 +30,7 @@ export function writeIndex(folder: string, language: Language): void {
 <main>
 <h1>${messages.slides}</h1>
 <p>${messages.slideKeys}</p>
-<h2>${messages.talks}</h2>
+${talks.length > 0 ? `<h2>${messages.talks}</h2>` : ''}
 ${days.join('\n')}
 <h2>${messages.allSlides}</h2>
 <ul>${formatItems(chapters, folder)}</ul>
