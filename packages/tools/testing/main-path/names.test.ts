@@ -91,9 +91,12 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     expect(readTask(stage, language).introduction).not.toContain(link);
   });
 
-  test.for(builtInStages)('the task of $name has rules, ends with a fold, and marks its commands', (stage) => {
+  test.for(builtInStages)('the task of $name has rules, and ends with a fold', { tags: ['house-rules'] }, (stage) => {
     expect(textOf(stage)).toMatch(/<\/details>\n$/);
     expect(readTask(stage, language).rules?.markdown).toBeTruthy();
+  });
+
+  test.for(builtInStages)('the task of $name marks its commands', (stage) => {
     expect(withoutTerminal(textOf(stage))).not.toMatch(/\b(npx|npm|curl) /);
   });
 });
