@@ -14,9 +14,11 @@ export async function site(path: string): Promise<ExitCode> {
   // A student's folder contains neither the site's sources nor its libraries.
   if (hasSealedFiles) throw new UserError(t('site-needs-repository'));
   const { writeSite } = await import('@weekend/workbench/site');
+  const { checkTracked } = await import('../student-folder/hand-out.ts');
   const folder = resolve(path);
   const course = await loadCourse();
   checkStubs();
+  checkTracked(['docs/book/*/*.md', 'solutions/*/mutants/**/*.ts']);
   await writeSite(folder, { ...createWorkbenchBackend(course), stages: () => listCards(viewNewLearner(), course) });
   print(formatCourse(course));
   print(t('site-written', { folder }));

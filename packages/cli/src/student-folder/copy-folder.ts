@@ -1,16 +1,34 @@
-/** Copies a folder of the course for students, without the mentor's files. */
-import { cpSync } from 'node:fs';
-import { basename, join, sep } from 'node:path';
+/** Copies files of the course for students, without the mentor's files. */
+import { cpSync, lstatSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { findHandOut } from './hand-out.ts';
 
-/** Leaves out the mentor's guide, hidden and installed files, and `exercises/own`, which can contain the mentor's Paxos. */
-export function copyFolder(root: string, name: string, targetFolder: string): void {
-  const isForStudents = (path: string): boolean =>
-    !path.endsWith(join(sep, 'exercises', 'own')) && !/^(mentor|node_modules|[.].+)$/.test(basename(path));
-  cpSync(join(root, name), join(targetFolder, name), { recursive: true, filter: isForStudents });
-}
+/** The mentor's guide, their own protocols such as Paxos, installed files, and the editor's settings with the path of their Node.js. */
+const neverCopied = /^exercises\/own$|^[.]vscode\/settings[.]json$|\/(mentor|node_modules|[.][^/]+)$/;
 
-/** Leaves out the mentor's settings, which contain the path of their Node.js. The student's `npm start` writes its own. */
-export function copyEditorFiles(root: string, targetFolder: string): void {
-  const filter = (path: string): boolean => basename(path) !== 'settings.json';
-  cpSync(join(root, '.vscode'), join(targetFolder, '.vscode'), { recursive: true, filter });
+export class CourseCopy {
+  /** The paths of the files that were left out only because they may be private. */
+  readonly leftOut: string[] = [];
+  readonly #root: string;
+  readonly #target: string;
+  readonly #isHandOut: (path: string) => boolean;
+
+  constructor(root: string, target: string) {
+    this.#root = root;
+    this.#target = target;
+    this.#isHandOut = findHandOut(root);
+  }
+
+  /** Copies a file or a folder to the same path in the target. `isWanted` receives the paths below it. */
+  add(top: string, isWanted = (path: string): boolean => !neverCopied.test(path)): void {
+    const file = join(this.#root, top);
+    // Copies file by file, so that not even the name of a private folder reaches the students.
+    if (lstatSync(file).isDirectory())
+      for (const path of readdirSync(file)
+        .map((name) => `${top}/${name}`)
+        .filter(isWanted))
+        this.add(path, isWanted);
+    else if (this.#isHandOut(top)) cpSync(file, join(this.#target, top));
+    else this.leftOut.push(top);
+  }
 }

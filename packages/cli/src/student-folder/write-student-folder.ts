@@ -13,9 +13,10 @@ import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks
 import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { copyEditorFiles, copyFolder } from './copy-folder.ts';
+import { CourseCopy } from './copy-folder.ts';
 import { copyPackages } from './copy-packages.ts';
 import { withCourse } from './course-readme.ts';
+import { checkTracked, formatPaths } from './hand-out.ts';
 import { writeManifests } from './manifests.ts';
 import { removeDeadLinks } from './remove-dead-links.ts';
 import { addReadableReferences, sealReferences, sealSuites } from './seal.ts';
@@ -24,7 +25,10 @@ const rootFiles = [
   '.devcontainer',
   '.dockerignore',
   '.gitattributes',
+  '.vscode',
   'LICENSE',
+  'docs',
+  'exercises',
   'exercises/.prettierrc',
   'generate-compose.ts',
   'tsconfig.base.json',
@@ -33,22 +37,22 @@ const rootFiles = [
 /** Files that exist only in a student's folder: its README, and the settings of editors and Git. */
 const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 
-/** Writes the folder. `targetFolder`: an empty folder. `printLine` receives messages about slow steps. */
+/** Writes the folder. `targetFolder`: an empty folder. `printLine` receives messages about slow steps and about the files that were left out. */
 export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
+  checkTracked();
   const course = await loadCourse();
-  for (const file of rootFiles) cpSync(join(root, file), join(targetFolder, file), { recursive: true });
-  copyEditorFiles(root, targetFolder);
+  const copy = new CourseCopy(root, targetFolder);
+  for (const path of rootFiles) copy.add(path);
   cpSync(ownFiles, targetFolder, { recursive: true });
   writeCourseFiles(targetFolder, course);
-  copyFolder(root, 'exercises', targetFolder);
   // Writes the original stubs, because the files in this repository may have been edited.
   for (const stage of stages)
     writeFileSync(
       join(targetFolder, 'exercises', stage.folder, `${stage.name}.ts`),
       workspacePaths.originalStub(stage),
     );
-  copyFolder(root, 'docs', targetFolder);
-  const packages = copyPackages(targetFolder);
+  const packages = copyPackages(copy, targetFolder);
+  if (copy.leftOut.length > 0) printLine(t('hand-out-left-out', { files: formatPaths(copy.leftOut) }));
   cpSync(await pagesOf(root, printLine), join(targetFolder, 'packages/workbench/dist'), { recursive: true });
   await sealSuites(targetFolder);
   await sealReferences(targetFolder);
