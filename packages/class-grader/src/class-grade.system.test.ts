@@ -43,7 +43,7 @@ test('each submission gets its points, and the reports contain all of them', asy
   expect(readdirSync(join(out, 'students'))).toHaveLength(5);
   expect(readFileSync(join(out, 'students/2-bob.html'), 'utf8')).toContain('class="lanes-event lanes-deciding"');
   expect(readFileSync(join(out, 'class.html'), 'utf8')).toContain('bob');
-  expect(readFileSync(join(out, 'class.csv'), 'utf8')).toContain('ada,10,100,10,passed');
+  expect(readFileSync(join(out, 'class.csv'), 'utf8')).toMatch(/^ada,10,100,10,100,".*",10,passed/m);
 });
 
 test('after Ctrl-C, the next run continues where grading stopped', async () => {

@@ -2,7 +2,6 @@
 import { t } from '@weekend/messages/t';
 import { isSameRule, milestonesName } from '@weekend/workshop/marks/compare-rules';
 import { type Course, courseStages } from '@weekend/workshop/marks/course';
-import { parseCourse } from '@weekend/workshop/marks/parse-course';
 import type { Stage } from '@weekend/workshop/stages';
 
 /** The values by their keys in `course.yaml`. Extensions and overrides are no part of it. Results of earlier releases have only some keys. */
@@ -22,14 +21,6 @@ export function calculationOf(course: Course): Calculation {
     deadline: late && deadline ? deadline.text : '',
   };
 }
-
-/** Returns the rules of a run without a course, or with only some of its stages: each stage gives up to 100. */
-export const defaultCourse = (stages: readonly Stage[], isMainPathOnly: boolean): Course => ({
-  ...parseCourse('', ''),
-  stages: stages.map((stage) => ({ stage, weight: 1 })),
-  isMainPathOnly,
-  scale: 100 * stages.length,
-});
 
 export const formatStages = (names: readonly string[]): string => names.toSorted().join(', ');
 

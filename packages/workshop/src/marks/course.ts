@@ -42,6 +42,25 @@ export function findMentorFile(given?: string): string | undefined {
 const findFile = (folders: readonly string[], names: readonly string[]): string | undefined =>
   folders.flatMap((folder) => names.map((name) => resolve(folder, name))).find((file) => existsSync(file));
 
+/** Returns the rules for these stages if there is no course: each stage gives up to 100. */
+export const defaultCourse = (counted: readonly Stage[], isMainPathOnly = true): Course => ({
+  file: '',
+  files: [],
+  differences: [],
+  stages: counted.map((stage) => ({ stage, weight: 1 })),
+  best: undefined,
+  isMainPathOnly,
+  isEmpty: true,
+  scale: 100 * counted.length,
+  timezone: 'UTC',
+  deadline: undefined,
+  late: undefined,
+  extensions: [],
+  overrides: [],
+  hasAgentsFile: false,
+  publicText: '',
+});
+
 /** Returns the stages that can count, in their order. */
 export const courseStages = (course: Course): Stage[] =>
   stages.filter((stage) => course.stages.some((each) => each.stage === stage) || course.best?.of.includes(stage));

@@ -29,25 +29,20 @@ function createClass(course?: string) {
 const scoreOf = ({ score, tests }: { score?: number; tests: { score: number }[] }): number =>
   score ?? tests.reduce((sum, each) => sum + each.score, 0);
 
-test.for([
-  { course: undefined, marks: [18, 10, 8] },
-  { course: 'milestones: main-path\nstages: [concurrency]', marks: [100, 55.56, 44.44] },
-])(
-  'a finished, a half-done and a wrong file get $marks everywhere',
+test.for([{ course: undefined }, { course: 'stages: [concurrency]' }])(
+  'with the course $course, a finished, a half-done and a wrong file get the same marks everywhere',
   { tags: ['release'], timeout: 300_000 },
-  async ({ course, marks }) => {
+  async ({ course }) => {
+    const marks = [100, 55.56, 44.44];
     const { run, json } = createClass(course);
     const { students } = await json('class grade class --stage concurrency --no-docker --json');
     for (const [i, name] of Object.keys(files).entries()) {
       const command = `grade concurrency --submission class/${name}`;
-      const terminal = course
-        ? Number(/Mark: ([\d.]+)/.exec(await run(`grade --submission class/${name}`))?.[1])
-        : (await json(`${command} --json`)).points.earned;
-      const inClass = students[i].mark?.value ?? students[i].points.earned;
+      if (course) expect(await run(`grade --submission class/${name}`)).toContain(`Mark: ${marks[i]} `);
       const gradescope = scoreOf(await json(`${command} --format gradescope`));
-      expect([terminal, inClass, gradescope], name).toEqual([marks[i], marks[i], marks[i]]);
+      expect([students[i].mark.value, gradescope], name).toEqual([marks[i], marks[i]]);
       expect(await json(`${command} --format classroom`)).toMatchObject({
-        score: Math.round(terminal),
+        score: Math.round(gradescope),
         'max-score': 100,
       });
     }
