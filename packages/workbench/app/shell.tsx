@@ -34,9 +34,9 @@ export const Shell = () => (
     </button>
     <TopBar />
     <main id="main" tabIndex={-1}>
-      <OutageNotice />
       {deleted && <Alert text={words.value.shell.deletedSolutions(deleted)} hasCode />}
       <Page />
+      <OutageNotice />
     </main>
     <LiveRegion />
   </>

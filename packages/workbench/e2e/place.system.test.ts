@@ -94,6 +94,21 @@ describe('the learner’s place', { timeout: 300_000, tags: ['browser'] }, () =>
     expect(await page.locator('.action-mark').count()).toBe(2);
   });
 
+  test('the simulated ending continues after a reload and after Back', async () => {
+    const action = page.locator('.finish form [aria-disabled=false]');
+    const status = page.locator('.finish .column > [role=status]');
+    await open('finish/simulation');
+    // Starts the nodes, writes, and kills the leader.
+    for (let i = 0; i < 3; i++) await action.click();
+    const before = [await action.textContent(), await status.textContent()];
+    for (const comeBack of [() => page.reload(), leaveAndGoBack]) {
+      await comeBack();
+      expect([await action.textContent(), await status.textContent()]).toEqual(before);
+    }
+    await action.click();
+    await status.and(page.locator('.good')).waitFor();
+  });
+
   test.for([
     ['book/03-raft', 'html'],
     ['grade/election/newer-term?book=03-raft', '.step-column'],

@@ -3,7 +3,7 @@ import { computed, type ReadonlySignal, type Signal, signal } from '@preact/sign
 import type { Answer } from '../../server/http-types.ts';
 import { words } from '../messages/words.ts';
 
-/** Why this tab cannot use the workbench. The shell shows the text with this name above every page. */
+/** Why this tab cannot use the workbench. The shell shows the text with this name on every page. */
 export const outage: Signal<'gone' | 'openTheLink' | undefined> = signal(undefined);
 
 export const isConnected: ReadonlySignal<boolean> = computed(() => outage.value === undefined);

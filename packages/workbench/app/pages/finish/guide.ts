@@ -76,6 +76,7 @@ export class Guide {
       const progress = await action();
       if (!withoutLeader.includes(progress.phase)) this.leader.value = await this.cluster.waitForLeader();
       this.progress.value = progress;
+      this.cluster.remember?.(progress);
     } catch (error) {
       this.failure.value = (error as Error).message;
     }

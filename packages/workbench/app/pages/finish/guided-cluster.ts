@@ -25,6 +25,8 @@ export interface Progress {
 export interface GuidedCluster {
   /** Returns how far the student has come with nodes that already run, or undefined if there are none. */
   resume(): Promise<Progress | undefined>;
+  /** Keeps `progress` for `resume`. A real cluster needs no such record, because its nodes show the progress. */
+  remember?(progress: Progress): void;
   /** Starts the nodes, after it has removed earlier ones. */
   start(runtime: Runtime): Promise<void>;
   kill(node: string): Promise<void>;
