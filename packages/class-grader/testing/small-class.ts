@@ -12,8 +12,14 @@ interface SmallClass {
   write(path: string, data: string | Buffer): string;
   /** Returns the path of a file in the results folder. */
   result(name: string): string;
-  /** `grades`: the gradebook's last column, or Moodle's. `grade`: that of the last student. */
-  run(options?: MarkingOptions): Promise<{
+  /**
+   * By default, names the last roster again, as a teacher does to get a gradebook. `grades`: the gradebook's last column, or Moodle's. `grade`:
+   * that of the last student, which is empty if the gradebook has no student.
+   */
+  run(
+    options?: MarkingOptions,
+    lastRoster?: 'named' | 'remembered',
+  ): Promise<{
     report: ClassReport;
     counted: CountedReport;
     text: string;
@@ -25,6 +31,7 @@ interface SmallClass {
 export function createSmallClass(): SmallClass {
   const root = temporaryFolder();
   const result = (name: string): string => join(root, 'class-graded', name);
+  let roster: string | undefined;
   return {
     result,
     write(path, data) {
@@ -32,12 +39,24 @@ export function createSmallClass(): SmallClass {
       writeFileSync(join(root, path), data);
       return join(root, path);
     },
-    async run(options = {}) {
-      const { report, counted, lines } = await markFolder(join(root, 'class'), options);
+    async run(options = {}, lastRoster = 'named') {
+      roster = options.roster ?? (lastRoster === 'named' ? roster : undefined);
+      const { report, counted, lines } = await markFolder(join(root, 'class'), {
+        ...options,
+        ...(roster && { roster }),
+      });
       const file = result('gradebook.csv');
       const [head, ...rows] = existsSync(file) ? parse(readFileSync(file), { bom: true }) : [];
-      const grades = head && rows.map((row) => row.at(head.indexOf('Grade')) ?? '');
-      return { report, counted, text: lines.join('\n'), ...(grades && { grades }), grade: grades?.at(-1) };
+      const grades =
+        head &&
+        rows.filter(([name]) => name?.trim() !== 'Points Possible').map((row) => row.at(head.indexOf('Grade')) ?? '');
+      return {
+        report,
+        counted,
+        text: lines.join('\n'),
+        ...(grades && { grades }),
+        grade: grades && (grades.at(-1) ?? ''),
+      };
     },
   };
 }

@@ -39,7 +39,7 @@ test('each student who needs action counts once, and a low or settled grade need
   expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade (3): broken; partly; unknown\n');
 });
 
-test('a first run has no changes, later first grades take one line, and a removed submission needs action although the roster has its grade', async () => {
+test('a first run has no changes, later first grades take one line, and a removed submission needs action only if the roster has no grade', async () => {
   const { write, run, result } = createSmallClass();
   const names = ['ada', 'ben', 'cy', 'dan', 'eve', 'fay'];
   const roster = (grade: string): string =>
@@ -50,7 +50,8 @@ test('a first run has no changes, later first grades take one line, and a remove
   expect([report.changes?.length, counted.changes]).toEqual([6, [expect.stringContaining('for 6 students')]]);
   expect(listActions(counted)).toEqual([]);
   rmSync(result('../class/ben'), { recursive: true });
-  expect(listActions((await run({ roster: roster('10') })).counted)).toMatchObject([{ kind: 'missing', name: 'ben' }]);
+  expect(listActions((await run({ roster: roster('10') })).counted)).toEqual([]);
+  expect(listActions((await run({ roster: roster('') })).counted)).toMatchObject([{ kind: 'missing', name: 'ben' }]);
 });
 
 test('the chart has a bar for each tenth and one for the highest mark, and a blank is no 0', async () => {

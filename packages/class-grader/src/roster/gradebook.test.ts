@@ -1,6 +1,7 @@
 /** Tests that rosters, as people save them, get the grades of the right students. */
 
 import { election } from '@weekend/workshop/testing/submissions';
+import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -12,9 +13,13 @@ import { fillGradebook } from './gradebook.ts';
 import { describeUnmatched, matchStudents } from './match.ts';
 import { parseRoster } from './roster.ts';
 
+type Filled = { lines: string[]; warnings: string[]; aboutColumn: readonly string[] };
+
+const fill = (file: string | Buffer, ...submissions: string[]): Filled => fillColumn(file, undefined, ...submissions);
+
 /** Fills the roster. Each submission has 90 of 100 points. */
-function fill(file: string | Buffer, ...submissions: string[]): { lines: string[]; warnings: string[] } {
-  const roster = parseRoster(Buffer.from(file));
+function fillColumn(file: string | Buffer, column: string | undefined, ...submissions: string[]): Filled {
+  const roster = parseRoster(Buffer.from(file), { stated: column });
   const students = submissions.map((name) => {
     const parsed = parseHandInName(name, false) as HandInName;
     return { ...parsed, name, labels: [parsed.student], handIns: [] };
@@ -26,8 +31,10 @@ function fill(file: string | Buffer, ...submissions: string[]): { lines: string[
     [],
   );
   const matching = matchStudents(students, roster);
+  const { text, warnings } = fillGradebook(report, roster, matching.people, { ownGrades: {}, replaced: [] });
   return {
-    lines: fillGradebook(report, roster, matching.people, { ownGrades: {}, replaced: [] }).text.trim().split('\r\n'),
+    lines: text.trim().split('\r\n'),
+    aboutColumn: warnings,
     warnings: describeUnmatched(matching),
   };
 }
@@ -61,7 +68,9 @@ test.for<[string[], string[]]>([
     'Student,ID,SIS User ID,SIS Login ID,Section,Raft Weekend',
     '    Points Possible,,,,,100',
   ]);
-  expect(rows.map((row) => row.split(',').at(-1))).toEqual(grades);
+  // A student without a grade has no row.
+  const expected = grades.flatMap((grade, i) => (grade ? `${i + 1}: ${grade}` : []));
+  expect(parse(rows.join('\n')).map((row) => `${row[1]}: ${row.at(-1)}`)).toEqual(expected);
 });
 
 test.for([
@@ -114,15 +123,14 @@ test.for([
     'Jo_1_assignsubmission_file',
   );
   expect(lines.slice(1)).toEqual([
-    'Participant 9,Jo,5,20,-,',
     'Participant 1,Jo,18,"20,00",-,"Good. Raft Weekend: election: 90 of 100, 1 milestone fails. 90 of 100 is 18 of 20."',
   ]);
 });
 
 test.for<[string, string[]]>([
-  ['Raft Weekend [Total Pts: 20 Score] |12', ['Raft Weekend [Total Pts: 20 Score] |12', '18', '5.00']],
-  ['Raft Weekend [Total Pts: 0 Text] |12', ['Raft Weekend [Total Pts: 0 Text] |12', '90', '5.00']],
-  ['Quiz [Total Pts: 20 Score] |12', ['Raft Weekend', '90', '']],
+  ['Raft Weekend [Total Pts: 20 Score] |12', ['Raft Weekend [Total Pts: 20 Score] |12', '18']],
+  ['Raft Weekend [Total Pts: 0 Text] |12', ['Raft Weekend [Total Pts: 0 Text] |12', '90']],
+  ['Quiz [Total Pts: 20 Score] |12', ['Raft Weekend', '90']],
 ])('Blackboard gets one grade column from a file with %s', ([column, expected]) => {
   const table = [
     ['Last Name', 'First Name', 'Username', 'Student ID', 'Total [Total Pts: up to 20 Score] |11', column],
@@ -131,7 +139,7 @@ test.for<[string, string[]]>([
   ];
   // Blackboard's .xls file is text in UTF-16, separated by tabs.
   const file = Buffer.from(stringify(table, { delimiter: '\t', quoted_string: true, bom: true }), 'utf16le');
-  expect(fill(file, 'lee1').lines).toEqual(table.map((row, i) => [...row.slice(0, 4), expected[i]].join()));
+  expect(fill(file, 'lee1').lines).toEqual(expected.map((cell, i) => `${table[i]?.slice(0, 4)},${cell}`));
 });
 
 test.for([
@@ -168,7 +176,7 @@ test('neither a row number, a partner nor a date identifies a student', () => {
 
 test('the number of a Moodle group is not taken for a participant', () => {
   const { lines, warnings } = fill('Identifier,Full name,Grade\nParticipant 31,Ben,', 'Red_31_assignsubmission_file');
-  expect([lines[1], warnings[0]]).toEqual(['Participant 31,Ben,', expect.stringContaining('Red')]);
+  expect([lines[1], warnings[0]]).toEqual([undefined, expect.stringContaining('Red')]);
 });
 
 test('a list in Shift_JIS with one Japanese name gets a new column', () => {
@@ -236,4 +244,79 @@ test.each([
 ])('the row "%s" is a student: %s', (row, isStudent) => {
   const { people } = parseRoster(Buffer.from(`Student ID,Name,Email,Lab\ns0044,Ada,ada@example.org,90\n${row}`));
   expect(people).toHaveLength(isStudent ? 2 : 1);
+});
+
+test.for([
+  ['Name;Login;Lab\nAda Lee;ada1;7,5', 'Ada Lee;ada1;7,5;6,3'],
+  ['Name;Login;Lab\nAda Lee;ada1;7', 'Ada Lee;ada1;7;6,3'],
+  ['Name;Login;Lab\nAda Lee;ada1;-7,5', 'Ada Lee;ada1;-7,5;6,3'],
+  ['Name;Login;Lab\nAda Lee;ada1;7.5', 'Ada Lee;ada1;7.5;6.3'],
+  ['Name\tLogin\tLab\nAda Lee\tada1\t7,5', 'Ada Lee\tada1\t7,5\t6,3'],
+  ['Name,Login,Lab\nAda Lee,ada1,"7,5"', 'Ada Lee,ada1,"7,5","6,3"'],
+  ['Name,Login,Lab\nAda Lee,ada1,"1,200"', 'Ada Lee,ada1,"1,200",6.3'],
+] as const)('the list %j keeps its separator and its decimal mark', ([list, row]) => {
+  const file = list.replace(/(.)Lab/, '$1Lab$1Raft (max. 7)');
+  expect(fillColumn(file, 'Raft (max. 7)', 'ada1').lines[1]).toBe(row);
+});
+
+test.for<[string, number | undefined]>([
+  ['Raft Weekend 2 Points Grade <Numeric MaxPoints:20 Weight:10>', 20],
+  ['Raft (20 points)', 20],
+  ['Raft [10 Pkt.]', 10],
+  ['Raft /20', 20],
+  ['Raft (out of 50)', 50],
+  ['課題2（２０点満点）', 20],
+  ['Raft 2 points', undefined],
+  ['Raft 2026/27', undefined],
+  ['Raft (20)', undefined],
+  ['Raft (max 20%)', undefined],
+])('the column %s has the maximum %s, or a warning names the scale', ([column, maximum]) => {
+  const { lines, aboutColumn } = fillColumn(`Name,Login,${column}\nAda Lee,ada1,`, column, 'ada1');
+  expect(lines[1]).toBe(`Ada Lee,ada1,${0.9 * (maximum ?? 100)}`);
+  expect(aboutColumn).toEqual(maximum ? [] : [expect.stringContaining('out of 100')]);
+});
+
+test('Brightspace matches a number after #, and gets only the new grades', () => {
+  const column = 'Raft Points Grade <Numeric MaxPoints:20>';
+  const file = `OrgDefinedId,Username,Quiz Points Grade,${column},End-of-Line Indicator\n#0141,#ada,3,,#\n#0142,#ben,4,,#`;
+  expect(fillColumn(file, column, '0142').lines).toEqual([
+    `OrgDefinedId,Username,${column},End-of-Line Indicator`,
+    '#0142,#ben,18,#',
+  ]);
+});
+
+test.for([
+  ['FAMILY_NAME_OF_STUDENT,FIRST_NAME_OF_STUDENT', 'Ortiz,Ben'],
+  ['Last Name,Preferred/First Name', 'Ortiz,Ben'],
+  ['Surname,Forename', 'Ortiz,Ben'],
+  ['Surname,Name', 'Ortiz,Ben'],
+  ['Name,Vorname', 'Ortiz,Ben'],
+  ['Nom,Prénom', 'Ortiz,Ben'],
+  ['Apellidos,Nombre', 'Ortiz,Ben'],
+  ['Name,Preferred first name', 'Ben Ortiz,Ben'],
+  ['Last name,Name', 'Ortiz,Ben Ortiz'],
+  ['Nombre,Lab', 'Ben Ortiz,3'],
+])('the columns %s give the whole name', ([head, cells]) => {
+  expect(fill(`${head},Email\n${cells},b@example.org`, 'Ben Ortiz').lines[1]).toBe(`${cells},b@example.org,90`);
+});
+
+test.for([
+  ['J?rg Wei?', 'Jörg Weiß', true],
+  ['Lukasz Zólc', 'Łukasz Żółć', true],
+  ['?? ??', '山田 太郎', true],
+  ['J?rg Wei?', 'Grün', false],
+  ['山田', '赤組', false],
+  ['?? ??', 'Team', false],
+] as const)('in Moodle, the number of %s fits the folder of %s: %s', ([name, folder, fits]) => {
+  const { lines } = fill(`Identifier,Full name,Grade\nParticipant 21,${name},`, `${folder}_21_assignsubmission_file`);
+  expect(lines.slice(1)).toEqual(fits ? [`Participant 21,${name},90`] : []);
+});
+
+test.for<[Buffer, string, string | undefined]>([
+  [Buffer.from('Name,Login\nAda,ada1'), 'Ada', undefined],
+  [Buffer.from('Name,Login\nJörg,jw1'), 'Jörg', undefined],
+  [Buffer.from('\ufeffName,Login\nJörg,jw1', 'utf16le'), 'Jörg', undefined],
+  [Buffer.from('Name,Login\n\x8d\xb2\x93\xa1 \x89\xd4\x8e\x71,hs1', 'latin1'), '佐藤 花子', 'Shift_JIS'],
+])('only an encoding other than Unicode is a guess (%#)', ([bytes, name, encoding]) => {
+  expect(parseRoster(bytes)).toMatchObject({ people: [{ name }], guessedEncoding: encoding });
 });

@@ -13,8 +13,7 @@ export function listRosterActions(
   gradebook: Gradebook | undefined,
 ): Action[] {
   const unmatched = (student: string, why: string): Action => ({ kind: 'unmatched', student, name: student, why });
-  const keepsGrade = (person: Person): boolean => hasGrade(person, roster) && !gradebook?.entered.has(person);
-  const ungraded = missing.filter((person) => !reported.includes(person) && !keepsGrade(person));
+  const ungraded = missing.filter((person) => !reported.includes(person) && !hasGrade(person, roster));
   return [
     ...ambiguous.map((claim) => unmatched(claim.student, describeAmbiguous(claim))),
     ...unknown.map((student) => unmatched(student, t('class-why-unknown'))),

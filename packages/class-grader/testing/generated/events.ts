@@ -49,9 +49,10 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
   },
 
   async look(scene) {
-    const { teacher, before } = scene;
+    const { teacher } = scene;
     expectRefusal(await teacher.grade({ ...teacher.options(), stage: ['gossip'] }), /--new-calculation/);
-    await check(scene, before.hasSecondAssignment ? { column: 'Raft Weekend' } : {});
+    const { course: _, ...options } = teacher.options();
+    await check(scene, options);
   },
 
   async 'other-rules'(scene) {
@@ -75,7 +76,8 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
     const outcome = await teacher.grade({ ...options, column: title });
     expectGrades({ ...teacher.given, hasRules: false }, outcome, { stages: ['election', 'gossip'], title });
     // The remembered rules are now those of the second assignment.
-    expectRefusal(await teacher.grade({ column: 'Raft Weekend' }), /--new-calculation/);
+    const { course: _rules, ...withoutRules } = teacher.options();
+    expectRefusal(await teacher.grade(withoutRules), /--new-calculation/);
     await check(scene);
   },
 

@@ -1,4 +1,4 @@
-/** Checks the outcome of one run: each cell is the true grade, the teacher's own, or a listed blank. */
+/** Checks the outcome of one run: each cell is the true grade, the teacher's own, or is listed and stays as it was. */
 import assert from 'node:assert/strict';
 import { type Class, handGradeOf, type Student, studentsOf, trueGrade } from './model.ts';
 import { cellOf, type Outcome, rowOf } from './teacher.ts';
@@ -10,29 +10,32 @@ interface Expectation {
   title?: string;
 }
 
-export function expectGrades(given: Class, { lines, table }: Outcome, expected: Expectation): void {
-  assert.ok(table, `no gradebook: ${lines.join('\n')}`);
-  for (const student of studentsOf(given)) expectGrade(given, student, { lines, table }, expected);
+export function expectGrades(given: Class, outcome: Outcome, expected: Expectation): void {
+  assert.ok(outcome.table, `no gradebook: ${outcome.lines.join('\n')}`);
+  for (const student of studentsOf(given)) expectGrade(given, student, outcome, expected);
 }
 
 function expectGrade(
   given: Class,
   student: Student,
-  { lines, table = [] }: Outcome,
+  { lines, table = [], exported }: Outcome,
   { stages, unclear, title }: Expectation,
 ): void {
-  const [cell, grade] = [cellOf(given, table, student, title), trueGrade(given, student, stages)];
+  const [cell, grade] = [cellOf(table, student, title), trueGrade(given, student, stages)];
   const context = `student ${student.id}: expected ${grade}, found "${cell}"\n${lines.join('\n')}`;
   const isOverridden = given.hasRules && student.override !== undefined;
   const handGrade = title === undefined && !isOverridden ? handGradeOf(given, student) : '';
   const about = lines.filter((line) => isAbout(line, student)).join('\n');
-  if (handGrade !== '') assert.equal(cell.replace(/\.0+$/, ''), handGrade, context);
-  else if (grade === undefined || (cell === '' && unclear?.has(student.id))) {
-    assert.equal(cell, '', context);
+  // A learning system gets no row without a grade, and a list keeps its cell.
+  const unchanged = given.system === 'list' ? cellOf(exported, student, title) : undefined;
+  const isTrue = grade !== undefined && cell !== '' && Math.abs(Number(cell) - grade) < 0.011;
+  if (handGrade !== '') assert.ok(cell === unchanged || cell?.replace(/\.0+$/, '') === handGrade, context);
+  else if (grade === undefined || (!isTrue && unclear?.has(student.id))) {
+    assert.equal(cell, unchanged, context);
     assert.match(about, /No grade|without a submission/, `the blank is not listed: ${context}`);
-  } else assert.ok(cell !== '' && Math.abs(Number(cell) - grade) < 0.011, context);
+  } else assert.ok(isTrue, context);
   if (!given.system.startsWith('moodle')) return;
-  assert.ok(rowOf(given, table, student).at(-1)?.startsWith(student.comment), 'the comment is lost');
+  assert.ok(rowOf(table, student)?.at(-1)?.startsWith(student.comment) ?? true, 'the comment is lost');
   if (student.isDraft && student.channel === 'system' && grade !== undefined && !isOverridden)
     assert.match(about, /draft/, `the draft is not listed: ${context}`);
 }

@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { play } from './events.ts';
 import { expectGrades, expectRefusal } from './expectations.ts';
-import { type Class, stagesOf, studentsOf, type Term, terms } from './model.ts';
-import { Teacher } from './teacher.ts';
+import { rosterOf } from './files.ts';
+import { type Class, handGradeOf, stagesOf, studentsOf, type Term, terms } from './model.ts';
+import { cellOf, Teacher } from './teacher.ts';
 
 /** Throws an error with a term that breaks a rule: the smallest one, or with `endOnFailure` the first. */
 export const checkTerms = (parameters: Pick<fc.Parameters, 'numRuns' | 'seed' | 'endOnFailure'>): Promise<void> =>
@@ -37,12 +38,16 @@ async function gradeFirst(teacher: Teacher): Promise<readonly string[] | undefin
   if (!stages) return void expectRefusal(first, /Name the stages that you taught/);
   expectGrades(given, first, { stages });
   teacher.upload(first);
-  // The teacher adds a comment, and runs the command without options.
+  // The teacher adds a comment, and names only the roster.
+  const isMoodle = given.system.startsWith('moodle');
   const commented = first.table?.map((row, i) =>
-    given.system.startsWith('moodle') && i > 0 ? row.with(-1, `${row.at(-1)} Appeal heard.`.trim()) : row,
+    isMoodle && i > 0 ? row.with(-1, `${row.at(-1)} Appeal heard.`.trim()) : row,
   );
-  teacher.options(commented);
-  const second = await teacher.grade({});
+  const exported = rosterOf(given, (student) => cellOf(first.table ?? [], student) ?? handGradeOf(given, student)).map(
+    (row) => (isMoodle && commented?.find(([id]) => id === row[0])) || row,
+  );
+  const { course: _, ...options } = teacher.options(exported);
+  const second = await teacher.grade(options);
   assert.deepEqual(second.table, commented, 'a second run changes the gradebook');
   assert.doesNotMatch(second.lines.join('\n'), /gradebook (gets|changes)|in the last run, now/);
   return stages;

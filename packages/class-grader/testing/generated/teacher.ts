@@ -13,6 +13,8 @@ export interface Outcome {
   lines: string[];
   /** The gradebook, if the run has written one. */
   table: string[][] | undefined;
+  /** The roster with the grades that the learning system had before this run. */
+  exported: string[][];
 }
 
 export class Teacher {
@@ -72,18 +74,23 @@ export class Teacher {
   async grade(options: MarkingOptions): Promise<Outcome> {
     const { lines } = await markFolder(join(this.#root, 'class'), options);
     const file = join(this.#root, 'class-graded', 'gradebook.csv');
-    return { lines, table: existsSync(file) ? parse(readFileSync(file), { bom: true }) : undefined };
+    const table = existsSync(file) ? parse(readFileSync(file), { bom: true }) : undefined;
+    return { lines, table, exported: this.export() };
   }
 
+  /** Each row of the gradebook replaces a grade, also with an empty cell. */
   upload({ table = [] }: Outcome): void {
-    for (const student of studentsOf(this.given)) this.#uploaded.set(student.id, cellOf(this.given, table, student));
+    for (const student of studentsOf(this.given))
+      if (rowOf(table, student)) this.#uploaded.set(student.id, cellOf(table, student) ?? '');
   }
 }
 
-export const rowOf = ({ students }: Class, table: string[][], { id }: Student): string[] =>
-  table.at(id - 1 - students.length) ?? [];
+export const rowOf = (table: string[][], { number }: Student): string[] | undefined =>
+  table.find((row) => row.includes(number));
 
-export function cellOf(given: Class, table: string[][], student: Student, title = 'Raft Weekend'): string {
+/** Returns `undefined` if the table has no row for the student. */
+export function cellOf(table: string[][], student: Student, title = 'Raft Weekend'): string | undefined {
   const column = table[0]?.findIndex((name) => [title, 'Grade'].includes(name.replace(/ [([].*/, ''))) ?? -1;
-  return rowOf(given, table, student)[column] ?? 'no such column';
+  const row = rowOf(table, student);
+  return row && (row[column] ?? 'no such column');
 }

@@ -1,5 +1,5 @@
 /** Reads the times of a course and of learning systems. Results are milliseconds since 1970. */
-import { DateTime, Info } from 'luxon';
+import { DateTime } from 'luxon';
 
 const namedMonths: readonly string[] = ['d MMM yyyy', 'd MMMM yyyy', 'MMM d yyyy', 'MMMM d yyyy'];
 
@@ -58,52 +58,8 @@ const normalizeSpelling = (text: string): string =>
     .replaceAll(/\b(sept|tues|thurs?)\b/gi, (word) => word.slice(0, 3))
     .replaceAll(separator, ' ');
 
-/** The languages in which the names of months are read. */
-const locales = 'en de fr es it pt ca nl sv da nb fi pl cs ru uk tr id'.split(' ');
-
-let months: Map<string, number> | undefined;
-
-/** Returns the number of the month with this name in lower case. The names are those within a date, which some languages inflect. */
-function monthOf(word: string): number | undefined {
-  months ??= new Map(
-    locales.flatMap((locale) => {
-      const names = [
-        ...Info.monthsFormat('long', { locale }),
-        ...(locale === 'en' ? Info.months('short', { locale }) : []),
-      ];
-      return names.map((name, i) => [/\p{L}+(?=\P{L}*$)/u.exec(name.toLowerCase())?.[0] ?? name, (i % 12) + 1]);
-    }),
-  );
-  return months.get(word);
-}
-
-/**
- * Reads the time in a text of Blackboard or Moodle, such as `mardi 1 décembre 2026, 22:00`. Returns `undefined` if the text
- * has no date and time, or if day and month could be confused, as in `1/12/2026`.
- */
-export function parseSubmissionTime(given: string, zone: string): number | undefined {
-  const text = given
-    .normalize('NFKC')
-    .toLowerCase()
-    .replace(/(?<=^\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, ' $1:$2:$3');
-  const [clock, hours, minute, second = 0] = /(\d\d?):(\d\d)(?::(\d\d))?/.exec(text) ?? [];
-  const [year, month, day] = clock ? dateOf(text.replace(clock, ' ')) : [];
-  if (!year || !month || !day) return undefined;
-  const [half, afternoon] = /\ba\.? ?m\b|午前|上午|오전|(\bp\.? ?m\b|午後|下午|오후)/.exec(text) ?? [];
-  const hour = half ? (Number(hours) % 12) + (afternoon ? 12 : 0) : Number(hours);
-  const time = DateTime.fromObject(
-    { year, month, day, hour, minute: Number(minute), second: Number(second) },
-    { zone },
-  );
+/** Reads a time such as `2026-12-01-22-00-00`, as in the names of Blackboard's files. */
+export function parseSubmissionTime(text: string, zone: string): number | undefined {
+  const time = DateTime.fromFormat(text, 'yyyy-MM-dd-HH-mm-ss', { zone });
   return time.isValid ? time.toMillis() : undefined;
-}
-
-/** Returns year, month and day. */
-function dateOf(text: string): (number | undefined)[] {
-  const numbers = (text.match(/\d+/g) ?? []).map(Number);
-  if (numbers.length === 3 && /\d\.\d\d?\.\d{4}/.test(text)) return numbers.reverse();
-  if (numbers.length === 3) return (numbers[0] as number) > 999 ? numbers : [];
-  const [month, other] = new Set(text.match(/\p{L}+/gu)?.flatMap((word) => monthOf(word) ?? []));
-  const [day, year = 0] = numbers.sort((a, b) => a - b);
-  return numbers.length === 2 && year > 999 && !other ? [year, month, day] : [];
 }
