@@ -8,7 +8,7 @@ export interface Quota {
   freeDisk(): number;
 }
 
-/** A node also keeps its log and two snapshots. With zero bytes as values, its heap reaches 33 times the size of the store. */
+/** A node also keeps its log and up to three snapshots. With zero bytes as values, each has six times the size of the store. */
 const memoryRatio = 40;
 
 /** How long a measurement of the disk is used, in milliseconds. */

@@ -1,0 +1,38 @@
+/** Fills the store of a real node. */
+import { fullLineup } from '@weekend/workshop/testing/submissions';
+import { expect, onTestFinished, test } from 'vitest';
+import { createNodeConfigs, generateClusterKey, saveNewClusterConfig } from '../config/cluster-config.ts';
+import { findFreePorts } from '../ports.ts';
+import { readStatuses } from '../status/cluster-status.ts';
+import { neverAborted } from '../wait-until.ts';
+import { processCluster } from './process-cluster.ts';
+
+test('a full store refuses writes with 507, also after a restart, until keys are deleted', async () => {
+  const nodes = createNodeConfigs(1, await findFreePorts(2, 'test'));
+  const cluster = processCluster({
+    name: `quota-${process.pid}`,
+    runtime: 'process',
+    nodes,
+    lineup: fullLineup,
+    key: generateClusterKey(),
+    quota: 1,
+    owner: process.pid,
+  });
+  saveNewClusterConfig(cluster.config);
+  onTestFinished(() => cluster.down());
+  await cluster.up(() => {}, neverAborted);
+  const url = (key: string): string => `http://127.0.0.1:${nodes[0]?.http}/v1/kv/${key}`;
+  const put = (key: string): Promise<Response> => fetch(url(key), { method: 'PUT', body: 'x'.repeat(400_000) });
+  const statusOf = async (response: Promise<Response>): Promise<number> => (await response).status;
+
+  const statuses = await Promise.all(['a', 'b', 'c', 'd'].map((key) => statusOf(put(key))));
+  expect(statuses.sort()).toEqual([200, 200, 507, 507]);
+
+  await cluster.kill('n1');
+  await cluster.start('n1');
+  expect(await (await put('e')).text()).toContain('the store is full (quota: 1 MB). Delete keys');
+  expect(await readStatuses(cluster)).toMatchObject([{ view: { storeBytes: 800_202, quotaBytes: 1e6, keys: 2 } }]);
+
+  expect(await statusOf(fetch(url('?recurse'), { method: 'DELETE' }))).toBe(200);
+  expect(await statusOf(put('e'))).toBe(200);
+});
