@@ -14,8 +14,10 @@ const overhead = 100;
 /** No reply can contain more keys than this. */
 export const maxReplyKeys = Math.floor(maxReplySize / overhead);
 
-export function sizeOfPairs(pairs: readonly Pick<Pair, 'key' | 'value'>[]): number {
+export const sizeOfPair = ({ key, value }: Pick<Pair, 'key' | 'value'>): number => key.length + value.length + overhead;
+
+export function sizeOfPairs(pairs: readonly Pair[]): number {
   let size = 0;
-  for (const { key, value } of pairs) size += key.length + value.length + overhead;
+  for (const pair of pairs) size += sizeOfPair(pair);
   return size;
 }

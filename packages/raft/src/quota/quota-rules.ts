@@ -4,13 +4,14 @@
  */
 import type { Growth, Usage } from '../framework-state.ts';
 import type { Request } from '../kv/client-messages.ts';
-import { sizeOfPairs } from '../kv/reply-size.ts';
+import { sizeOfPair, sizeOfPairs } from '../kv/reply-size.ts';
+import * as sorted from '../kv/sorted-list.ts';
 import type { LockRequest, NodeReply, StoreFull } from '../locks/lock-messages.ts';
 import { entriesAfter, lastIndex, termAt } from '../log.ts';
 import type { Extension, Node } from '../rules.ts';
 import { sizeOf } from '../runtime/message-size.ts';
 import type { State } from '../state.ts';
-import { maxKeys, requiredDisk, sizeOfKey, trackWrite, usedBytes } from './usage.ts';
+import { maxKeys, requiredDisk, trackWrite, usedBytes } from './usage.ts';
 
 export interface Quota {
   /** The maximum size of the store. */
@@ -90,7 +91,7 @@ function measure(state: State, quota: Quota): Usage {
 
 /** Returns what a request would add to the applied store, or undefined if the request stores nothing new. */
 function growthOf(state: State, { ask }: Request | LockRequest): Growth | undefined {
-  if (ask.kind === 'put') return growthOfKey(state, ask.key, sizeOfPairs([ask]));
+  if (ask.kind === 'put') return growthOfKey(state, ask.key, sizeOfPair(ask));
   if (ask.kind === 'session-create') {
     const size = JSON.stringify(ask).length;
     return { size, keys: 0, written: size };
@@ -100,7 +101,7 @@ function growthOf(state: State, { ask }: Request | LockRequest): Growth | undefi
   const newSizes = new Map<string, number>();
   for (const operation of ask.operations) {
     const { verb, key } = operation;
-    const size = sizeOfPairs([operation]);
+    const size = sizeOfPair(operation);
     // The holder of a lock can always release it, unless the release makes the value larger.
     const isWrite =
       verb === 'unlock' ? size > sizeOfKey(state, key) : verb === 'set' || verb === 'cas' || verb === 'lock';
@@ -116,6 +117,12 @@ function growthOf(state: State, { ask }: Request | LockRequest): Growth | undefi
 function growthOfKey(state: State, key: string, size: number): Growth {
   const before = sizeOfKey(state, key);
   return { size: size - before, keys: Math.sign(size) - Math.sign(before), written: size };
+}
+
+/** Returns the size of a stored key with its value, or 0 if the key is missing. */
+function sizeOfKey(state: State, key: string): number {
+  const pair = sorted.find(state.kv.machine.pairs, key);
+  return pair ? sizeOfPair(pair) : 0;
 }
 
 function findExceededLimit({ stages, state }: Node, growth: Growth): StoreFull | undefined {

@@ -1,6 +1,6 @@
 /** Tracks the size of a real node's store with each write, because measuring all keys would take too long. */
 import type { Write } from '../kv/client-messages.ts';
-import { sizeOfPairs } from '../kv/reply-size.ts';
+import { sizeOfPair, sizeOfPairs } from '../kv/reply-size.ts';
 import * as sorted from '../kv/sorted-list.ts';
 import { sizeOfAnswer } from '../locks/lock-state.ts';
 import type { State } from '../state.ts';
@@ -12,24 +12,21 @@ export const maxKeys = 250_000;
 export const maxSnapshotRatio = 6;
 
 /** Calls `apply`, and records how the write has changed the size of the store. */
-export function trackWrite(state: State, write: Write, apply: () => void): void {
+export function trackWrite(state: State, write: Write, apply: () => void): undefined {
   const { usage } = state;
-  const before = usage ? sizeOfTarget(state, write) : 0;
+  if (!usage) return void apply();
+  const position = sorted.findPosition(state.kv.machine.pairs, write.kind === 'delete-tree' ? write.prefix : write.key);
+  const before = sizeOfTarget(state, write, position);
   apply();
-  if (!usage) return;
-  usage.size += sizeOfTarget(state, write) - before;
+  usage.size += sizeOfTarget(state, write, position) - before;
   usage.peakSize = Math.max(usage.peakSize, usage.size);
 }
 
-const sizeOfTarget = (state: State, write: Write): number =>
-  write.kind === 'delete-tree'
-    ? sizeOfPairs(sorted.findByPrefix(state.kv.machine.pairs, write.prefix))
-    : sizeOfKey(state, write.key);
-
-/** Returns the size of a stored key with its value, or 0 if the key is missing. */
-export function sizeOfKey(state: State, key: string): number {
-  const pair = sorted.find(state.kv.machine.pairs, key);
-  return pair ? sizeOfPairs([pair]) : 0;
+/** Returns the size of the stored keys that the write names. `position` is their place in the list, which the write does not change. */
+function sizeOfTarget({ kv: { machine } }: State, write: Write, position: number): number {
+  if (write.kind === 'delete-tree') return sizeOfPairs(sorted.findByPrefix(machine.pairs, write.prefix));
+  const pair = machine.pairs[position];
+  return pair?.key === write.key ? sizeOfPair(pair) : 0;
 }
 
 /** Returns the size that counts against the quota: the keys, the values and the sessions. */
