@@ -5,8 +5,10 @@ import { dirname, join, relative } from 'node:path';
 import { defaultRandomOptions } from '@weekend/grading';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import type { Grade } from '@weekend/workshop/grade';
+import { entriesOfFolder } from '@weekend/workshop/hand-in/folder';
+import { takeSnapshot } from '@weekend/workshop/hand-in/snapshot';
+import { findStageFiles, type StageFiles } from '@weekend/workshop/hand-in/stage-files';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
-import { findStagesInFolder } from '../src/collect/stages-in-folder.ts';
 import { maxReportedTurns } from '../src/grade-class.ts';
 import { gradeInProcesses } from '../src/graders.ts';
 import { handIn } from './class-of.ts';
@@ -26,13 +28,13 @@ export async function gradeTwice(
     const path = relative(dirname(referenceFile(stage)), solution);
     if (path.startsWith('..')) cpSync(solution, file);
     else handIn(folder, 'ada', stage.name, path.replace(/\.ts$/, ''));
-    const copies = await findStagesInFolder(join(folder, 'ada'), [stage], folder);
+    const found = await findStageFiles(stage, await entriesOfFolder(join(folder, 'ada')));
     const randomOptions = { ...defaultRandomOptions, seeds };
     const atHome = await gradeSubmission({ stage, file, milestone, randomOptions, lines: false });
     const job = {
       stage,
       milestone,
-      file: copies.get(stage.name) as string,
+      file: takeSnapshot(stage, found as StageFiles, folder).file,
       randomOptions: { ...randomOptions, maxReportTurns: maxReportedTurns },
     };
     return { atHome: resultsOf(atHome), inClass: resultsOf(await gradeInProcesses(job, new AbortController().signal)) };

@@ -1,5 +1,6 @@
 /** Says in one sentence whose code runs. All commands and pages that run a lineup use this sentence. */
 import { t } from '@weekend/messages/t';
+import { findOrigin } from './hand-in/copies.ts';
 import { type ExplainedLineup, howMuchIsWritten, type Reason } from './lineup.ts';
 import { displayPath } from './paths.ts';
 import { referenceFile, type Stage, stages, stubFile } from './stages.ts';
@@ -14,7 +15,7 @@ export function describeLineup({ lineup, reasons }: ExplainedLineup, nodes?: str
   function sourceOf(stage: Stage): string {
     const file = String(lineup[stage.name]);
     if (isOwn(stage)) return t('lineup-yours');
-    return file === referenceFile(stage) ? t('whose-reference') : displayPath(file);
+    return file === referenceFile(stage) ? t('whose-reference') : (findOrigin(file) ?? displayPath(file));
   }
 
   /** Only a stage that the student is writing now is "not finished". The reason of an existing cluster can be outdated. */

@@ -8,6 +8,10 @@ import type { Job, JobRunner, SerializedError, Start, ThreadRequest, ThreadRespo
 // A browser has no such threads, and passes `instead`.
 const workerThreads = globalThis.process?.getBuiltinModule('node:worker_threads');
 
+// A thread with its own flags does not inherit the permissions of its process.
+const permissionFlags: readonly string[] =
+  globalThis.process?.execArgv.filter((flag) => /^--(permission|allow-)/.test(flag)) ?? [];
+
 // The file that each thread runs. Its URL is created now, because `URL` is removed before the student's code loads.
 const entry = new URL('./thread.ts', import.meta.url);
 
@@ -43,7 +47,7 @@ class Thread implements JobRunner {
     const start: Start = { submission, preloads };
     this.#worker = new workerThreads.Worker(entry, {
       workerData: start,
-      execArgv: ['--no-warnings'],
+      execArgv: ['--no-warnings', ...permissionFlags],
       resourceLimits: { maxOldGenerationSizeMb: 128 },
     });
     this.#worker.on('message', (report: ThreadResponse) => this.#hear(report));

@@ -7,9 +7,6 @@ import { loadStudentFile } from './load-student-file.ts';
 
 const packagesUrl = new URL('../../../', import.meta.url).href;
 
-/** The options of Node.js that give another thread or process this loader. */
-export const stageLoaderOptions: readonly string[] = ['--import', import.meta.url];
-
 const isStudentFile = (url = ''): boolean =>
   url.startsWith('file:') && !url.startsWith(packagesUrl) && !url.includes('/node_modules/');
 

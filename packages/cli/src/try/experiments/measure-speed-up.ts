@@ -6,14 +6,13 @@ import { asSvg, asText, measure } from '@weekend/concurrency/speed-up';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { root } from '@weekend/workshop/paths';
-import { stageLoaderOptions } from '@weekend/workshop/stage-loader';
 
-export async function* measureSpeedUp(_stage: unknown, url: string): AsyncGenerator<string> {
+export async function* measureSpeedUp(_stage: unknown, url: string, importRules: string): AsyncGenerator<string> {
   const processors = availableParallelism();
   // Includes more threads than processors, to show where the speed-up ends.
   const most = Math.min(processors + 2, 16);
   yield t('try-threads', { most });
-  const measured = await measure(url, { most, execArgv: stageLoaderOptions });
+  const measured = await measure(url, { most, execArgv: ['--import', importRules] });
   yield asText(measured, processors, language());
   const file = 'exercises/01-concurrency/speed-up.svg';
   writeFileSync(join(root, file), asSvg(measured, processors, language()));

@@ -15,7 +15,7 @@ import { problemText, RestrictionError } from '../problem-text.ts';
 export function restrictImports(submission: string, framework: readonly string[]): RegisterHooksOptions {
   const entry = pathToFileURL(submission).href;
   const submissionFiles = new Set([entry]);
-  const submissionFolder = homeOf(submission);
+  const isAllowed = importRuleOf(submission);
 
   return {
     resolve(specifier, context, next) {
@@ -30,7 +30,7 @@ export function restrictImports(submission: string, framework: readonly string[]
           url = next(name, context).url;
           return realpathSync(fileURLToPath(url));
         },
-        isAllowed: (file) => !isInside(file, root) || isInside(file, submissionFolder),
+        isAllowed,
       });
       if ('problem' in found) throw new RestrictionError(found.problem);
       submissionFiles.add(url);
@@ -84,13 +84,16 @@ export function explainMissingImport(specifier: string, canImport: (name: string
 }
 
 /**
- * Returns the folder whose files the submission may import. For a file below a stage, this is the stage's folder, so that
- * variants can import the reference solution.
+ * Returns the test for the files that a submission may import: those in its folder. A file below a stage may import from the whole
+ * stage, as variants import the reference solution, and from outside the repository.
  */
-function homeOf(submission: string): string {
+function importRuleOf(submission: string): (file: string) => boolean {
   const [part, folder] = relative(root, submission).split(sep);
-  const isStage = (part === 'exercises' || part === 'solutions') && folder !== undefined;
-  return isStage ? `${root}${sep}${part}${sep}${folder}` : realpathSync(dirname(submission));
+  // A hidden folder contains the copies of hand-ins.
+  const isStage = (part === 'exercises' || part === 'solutions') && folder?.startsWith('.') === false;
+  if (isStage) return (file) => !isInside(file, root) || isInside(file, `${root}${sep}${part}${sep}${folder}`);
+  const home = realpathSync(dirname(submission));
+  return (file) => isInside(file, home);
 }
 
 /** Both paths must be real, as `root` is. A sandbox cannot resolve the path of a folder that it may not read. */

@@ -30,8 +30,14 @@ export async function applyRestrictions({ file, imports, others = [] }: Restrict
 }
 
 /** Returns the URL of a module that applies these restrictions to the importing thread. */
-export function toModuleUrl({ file, imports }: Restrictions): string {
-  const url = new URL('./restrict-thread.ts', import.meta.url);
+export const toModuleUrl = (restrictions: Restrictions): string =>
+  addRestrictions(new URL('./restrict-thread.ts', import.meta.url), restrictions);
+
+/** Returns the URL of a module that restricts only the imports of the submission. */
+export const toImportRulesUrl = (restrictions: Restrictions): string =>
+  addRestrictions(new URL('./restrict-imports.ts', import.meta.url), restrictions);
+
+function addRestrictions(url: URL, { file, imports }: Restrictions): string {
   url.searchParams.set('file', file);
   for (const name of imports) url.searchParams.append('import', name);
   return url.href;
