@@ -7,15 +7,13 @@ import { etcdLogs, kvLogs } from './recorded.ts';
 describe('recorded histories', { tags: ['porcupine'] }, () => {
   test('every etcd log gets the recorded verdict', () => {
     for (const { name, text, verdict } of etcdLogs()) {
-      const { history, model } = registerLog(text);
-      expect(linearizable(history, model).kind, name).toBe(verdict);
+      expect(registerLog(text).check('linearizable').kind, name).toBe(verdict);
     }
   });
 
   test('every key-value store log gets the recorded verdict', () => {
     for (const { name, text, verdict } of kvLogs()) {
-      const { history, model } = kvLog(text);
-      expect(linearizable(history, model).kind, name).toBe(verdict);
+      expect(kvLog(text).check('linearizable').kind, name).toBe(verdict);
     }
   });
 

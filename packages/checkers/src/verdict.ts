@@ -21,7 +21,7 @@ export interface Illegal {
 export interface Unknown {
   readonly kind: 'unknown';
   readonly steps: number;
-  /** The limit that was reached. `data`: the checker does not support these operations. */
+  /** The limit that was reached. `data`: the checker does not support these operations, or their file is ambiguous. */
   readonly ranOut: 'steps' | 'memory' | 'data';
   readonly words: string;
 }
