@@ -51,3 +51,9 @@ guard-reversed:
   step: 2
   replace: "=== 'leader'"
   with: "!== 'leader'"
+
+# `onRequestVote` stores the node's own name, as in step 2.
+votes-for-me:
+  step: 3
+  replace: "state.votedFor = from;"
+  with: "state.votedFor = state.me;"

@@ -101,3 +101,19 @@ last-index-as-a-field:
   step: 1
   replace: "lastIndex(state.log) + 1;"
   with: "state.lastIndex + 1;"
+
+# `onCommand` returns the entry instead of its index.
+returns-the-entry:
+  step: 1
+  replace: "return lastIndex(state.log);"
+  with: "return { term: state.currentTerm, command };"
+
+# After a success, `nextIndex` is the confirmed index itself, and a refusal can lower it to `matchIndex`.
+next-without-plus-one:
+  step: 5
+  replace: |-
+    Math.max(next, message.matchIndex + 1);
+    } else if (next - 1 > match) {
+  with: |-
+    Math.max(next, message.matchIndex);
+    } else if (next > match) {

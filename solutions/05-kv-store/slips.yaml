@@ -27,3 +27,9 @@ no-return-after-push:
       world.send(from, { kind: 'Reply', id, answer: { kind: 'not-leader', leader: null } });
       return;
     }
+
+# In `onDeposed`, the copied loop still goes over the writes.
+second-loop-over-writes:
+  step: 5
+  replace: "for (const { from, id } of state.kv.reads)"
+  with: "for (const { from, id } of state.kv.writes)"

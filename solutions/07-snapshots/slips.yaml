@@ -35,3 +35,9 @@ chunk-stays-0:
   step: 6
   replace: "{ chunk, chunkCount"
   with: "{ chunk: 0, chunkCount"
+
+# The check of the term uses the snapshot's term, so the current leader is refused.
+compares-last-term:
+  step: 5
+  replace: "if (message.term < term) {"
+  with: "if (lastTerm < term) {"

@@ -21,3 +21,9 @@ leader-not-listed:
   step: 5
   replace: "(voter === state.me ? lastIndex(state.log) : (matchIndex[voter] ?? 0))"
   with: "matchIndex[voter] ?? 0"
+
+# `logReceivers` drops the learners when it gets the former members.
+only-former-members:
+  step: 7
+  replace: "return [...membersAt(state).members.learners, ...formerMembers(state)];"
+  with: "return formerMembers(state);"

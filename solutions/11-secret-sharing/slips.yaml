@@ -33,3 +33,15 @@ x-as-a-byte:
   step: 3
   replace: "Array.from({ length },"
   with: "Array.from({ length: length + 1 },"
+
+# The loop of `multiply` leaves out the highest bit.
+seven-bits:
+  step: 1
+  replace: "let bit = 7;"
+  with: "let bit = 6;"
+
+# `shares` is a number, but the check reads its `length`.
+length-of-a-number:
+  step: 4
+  replace: "threshold > shares || shares > 255"
+  with: "threshold > shares.length || shares.length > 255"

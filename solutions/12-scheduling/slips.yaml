@@ -23,3 +23,9 @@ machine-for-id:
   step: 3
   replace: "[0]?.id;"
   with: "[0];"
+
+# `schedule` returns the machine itself instead of its id.
+machine-instead-of-id:
+  step: 4
+  replace: "return [{ task, machine: machine.id }];"
+  with: "return [{ task, machine }];"

@@ -7,9 +7,12 @@ import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { colorize } from '@weekend/workshop/terminal/text';
 
-/** Returns undefined for other stages than 03 to 05, and if the code broke no rule or only threw an error. */
+/** Returns undefined for other stages than 03 to 05, if the code broke no rule or only threw an error, and if `why` has nothing to show. */
 export function offerWhy(stage: Stage, file: string, milestone: string, failure: Failure): string | undefined {
   const purpose = failure.kind === 'broken' ? purposeOf(stage.name, milestone, failure.mistake) : undefined;
+  // A harmless mistake has no run, and the text of its milestone fits only a mistake with the same purpose.
+  if ((purpose === 'speed' || purpose === 'convention') && purpose !== purposeOf(stage.name, milestone))
+    return undefined;
   return purpose && t(`why-offer-${purpose}`, { command: colorize('cyan', commandFor('why', stage, file)) });
 }
 

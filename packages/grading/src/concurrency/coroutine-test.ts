@@ -49,7 +49,7 @@ export class Coroutine<T> {
     const isProgrammingError = error instanceof Error && /^(Type|Reference|BusyWait)Error$/.test(error.name);
     if (isNotWritten(error) || (isProgrammingError && thrown instanceof Error)) throw new StageError(error);
     const isCopy = error instanceof Error && error.message === (thrown instanceof Error ? thrown.message : `${thrown}`);
-    throw failure('other-error', { ...values, found: shownError(error), isCopy }).at(this.end);
+    throw failure('other-error', { ...values, found: shownError(error), isCopy, isProgrammingError }).at(this.end);
   }
 
   get running(): boolean {

@@ -83,6 +83,7 @@ const specialCases: Readonly<Record<string, (values: Record<string, unknown>) =>
   'foreign-field': ({ name }) => (name === 'kv.writes' || name === 'kv.reads') && 'progress',
   'not-deterministic': ({ field }) => String(field).startsWith('state.kv.machine') && 'safety',
   'wrong-sender': ({ append, term }) => Object(append).term === term && 'progress',
+  'commit-index-decreased': ({ followsRule5 }) => followsRule5 === true && 'convention',
   'wrong-commit-index': ({ found, expected }) => Number(found) < Number(expected) && 'progress',
   'wrong-reply': ({ expected }) => String(expected).startsWith('read') && 'progress',
 };

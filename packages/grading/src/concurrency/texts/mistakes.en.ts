@@ -43,15 +43,17 @@ export const mistakes = {
         ? 'How does `read` know that the result is an error? Does `read` throw the error then?'
         : 'Does your code `await` every promise? Does a `catch` hide the error?',
   }),
-  'other-error': (values: FirstError & { found: string; isCopy: boolean }) => ({
+  'other-error': (values: FirstError & { found: string; isCopy: boolean; isProgrammingError: boolean }) => ({
     found: `${firstError(values)} But \`${values.name}\` failed with ${values.isCopy ? 'a new `Error` object that your code had created' : `another error, ${values.found}`}.`,
     expected: `\`${values.name}\` fails with ${values.isCopy ? `the original error ${values.error}, unchanged` : `${values.error}, because this error occurred first`}.${anyError(values.error)}`,
     rule: errorRule,
     hint: values.isCopy
       ? 'Where does your code call `new Error`? Pass on the value that you received instead.'
-      : values.name === 'allAtOnce'
-        ? 'Do you `await` the promises one by one? `Promise.all` waits for all together, and fails with the first error.'
-        : 'How does your code remember which error occurred first in time? Can a later error replace it?',
+      : values.isProgrammingError
+        ? `Which line of your code throws the new error? It must also work if the thrown value is ${values.error}.`
+        : values.name === 'allAtOnce'
+          ? 'Do you `await` the promises one by one? `Promise.all` waits for all together, and fails with the first error.'
+          : 'How does your code remember which error occurred first in time? Can a later error replace it?',
   }),
   'calls-share-state': ({ name, alone, together }: Strings<'name' | 'alone' | 'together'>) => ({
     found: `The test used \`${name}\` alone, and the result was ${alone}. Then the test repeated this while two other calls were running. Now the result was ${together}.`,

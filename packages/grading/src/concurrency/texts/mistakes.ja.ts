@@ -41,9 +41,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     rule: errorRule,
     hint: values.isCopy
       ? '`new Error` を呼び出しているのはどこですか。受け取った値をそのまま渡してください。'
-      : values.name === 'allAtOnce'
-        ? 'プロミスを 1 つずつ `await` していませんか。`Promise.all` はすべてをまとめて待ち、最初のエラーで失敗します。'
-        : '時間的に最初に起きたエラーを、どうやって覚えていますか。後のエラーで上書きされませんか。',
+      : values.isProgrammingError
+        ? `新しいエラーを投げているのは、コードのどの行ですか。投げられた値が ${values.error} でも動く必要があります。`
+        : values.name === 'allAtOnce'
+          ? 'プロミスを 1 つずつ `await` していませんか。`Promise.all` はすべてをまとめて待ち、最初のエラーで失敗します。'
+          : '時間的に最初に起きたエラーを、どうやって覚えていますか。後のエラーで上書きされませんか。',
   }),
   'calls-share-state': ({ name, alone, together }) => ({
     found: `テストが \`${name}\` を単独で使うと、結果は ${alone} でした。ほかの 2 つの呼び出しと同時に同じことをすると、結果は ${together} でした。`,

@@ -4,6 +4,7 @@ export const events = {
   'member-half-period': 'Half of the period is over',
   'member-receives': '{node} receives {updates}',
   'member-sends': '{node} sends {updates}',
+  'member-other-updates': '{text} (and {others} more in the same message)',
   'member-timeout': 'The timer `{timer}` fires',
   'member-set-up': 'The test makes {node} list {member} as {entry}. {text}',
   'member-gone': '{text}. Now {node} has no entry for {member}',

@@ -7,6 +7,7 @@ export const events: EventsTranslation<typeof en> = {
   'member-half-period': '周期の半分が過ぎます',
   'member-receives': '{node} が {updates} を受け取ります',
   'member-sends': '{node} が {updates} を送ります',
+  'member-other-updates': '{text}（同じメッセージに、ほかに {others} 件）',
   'member-timeout': 'タイマー `{timer}` が切れます',
   'member-set-up': 'テストが、{node} の一覧の {member} を {entry} にします。{text}',
   'member-gone': '{text}。{node} の一覧から {member} がなくなります',

@@ -277,7 +277,7 @@ export const repliedTwice = (
     : {
         found: `${node} replied twice to \`${request}\`: first with ${firstReply}, and then with ${second}.`,
         expected: `${node} sends only one reply. If the first one is lost, the client believes the second one, which is wrong.`,
-        hint: `Does your code stop after the first reply? Does \`onDeposed\` empty \`state.kv.${list}\`, so that \`apply\` cannot reply again?`,
+        hint: `Which line sends each reply? Does \`onDeposed\` empty \`state.kv.${list}\`, so that \`apply\` cannot reply again?`,
       };
 
 /** Returns the hint for a read that was answered too early. A file can also keep its lease in a field of its own. */

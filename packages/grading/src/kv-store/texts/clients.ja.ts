@@ -234,7 +234,7 @@ export const repliedTwice = (
         found: `${node} は \`${request}\` に 2 回返信しました。1 回目：${firstReply}、2 回目：${second}。`,
         expected:
           '返信は 1 回だけです。1 回目の返信が失われると、クライアントは誤った 2 回目の返信を信じてしまいます。',
-        hint: `最初の返信の後で処理を終えていますか。\`apply\` がもう一度返信しないように、\`onDeposed\` で \`state.kv.${list}\` を空にしていますか。`,
+        hint: `それぞれの返信を送っているのは、どの行ですか。\`apply\` がもう一度返信しないように、\`onDeposed\` で \`state.kv.${list}\` を空にしていますか。`,
       };
 
 export function withLeaseHint(hint: string, { request, hasLease, hasRounds }: ReplyDetails): string {

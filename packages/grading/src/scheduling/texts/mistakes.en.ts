@@ -68,7 +68,7 @@ const reserved = (jobs: Values.Ids): string => `A worker has reservations for ${
 
 export const mistakes = {
   'wrong-type': ({ call, type, returned }: { call: string; type: Values.ResultType; returned: string }) => ({
-    found: `\`${call}\` returned ${returned}.${mayBeObject(type, returned) ? ' This report shows an object by its id.' : ''}`,
+    found: `\`${call}\` returned ${returned}.${mayBeObject(type, returned) && !returned.includes('Object') ? ' This report shows an object by its id.' : ''}`,
     expected: `${resultTypes[type]}.`,
     hint: /^-?(NaN|Infinity)$/.test(returned)
       ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
