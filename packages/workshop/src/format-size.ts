@@ -1,4 +1,6 @@
-/** Formats the sizes of files for messages. */
+/** Formats the sizes of files for messages, and refuses a file that is too large. */
+import { t } from '@weekend/messages/t';
+import { UserError } from './errors.ts';
 
 /** Formats 262144 as `256 kB`. */
 export function formatSize(bytes: number): string {
@@ -15,3 +17,18 @@ export function formatExcess(bytes: number, limit: number): { size: string; most
 }
 
 const formatBytes = (bytes: number): string => `${bytes.toLocaleString('en')} B`;
+
+export function requireSize(file: string, bytes: number, limit: number): void {
+  if (bytes > limit) throw new UserError(t('input-too-large', { file, ...formatExcess(bytes, limit) }));
+}
+
+/** The part of V8's limit for the heap that new objects and the program itself need. */
+const reservedHeap = 230e6;
+
+export const usableHeap = (heapLimit: number): number => Math.max(heapLimit - reservedHeap, 10e6);
+
+/** Refuses a file whose content could fill the heap, because Node.js would then abort. */
+export function requireHeap(file: string, neededBytes: number, heapLimit: number): void {
+  if (neededBytes > usableHeap(heapLimit))
+    throw new UserError(t('input-needs-memory', { file, mb: Math.ceil(neededBytes / 1e6) + 50 }));
+}

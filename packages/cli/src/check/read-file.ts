@@ -1,12 +1,15 @@
 /** Reads the file for `weekend check`, and finds the value of an option in the list of allowed values. */
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
-import { decodeText } from '@weekend/checkers';
+import { getHeapStatistics } from 'node:v8';
+import { type Budget, decodeText } from '@weekend/checkers';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
+import { requireHeap, requireSize, usableHeap } from '@weekend/workshop/format-size';
 import { stageNamed } from '@weekend/workshop/stages';
 import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import type { CheckOptions } from './options.ts';
 
 export function parseFile<T>(file: string, parse: (text: string) => T): T {
   let bytes: Uint8Array;
@@ -17,13 +20,40 @@ export function parseFile<T>(file: string, parse: (text: string) => T): T {
     throw new UserError([problem, ...suggestGrade(file)].join('\n'));
   }
   try {
-    return parse(decodeText(bytes));
+    return parse(decodeWithinMemory(file, bytes));
   } catch (error) {
     if (!(error instanceof SyntaxError)) throw error;
     const problem = t('check-no-log', { file: resolve(file), why: error.message });
     throw new UserError([problem, ...(file.endsWith('.ts') ? suggestGrade(file) : [])].join('\n'));
   }
 }
+
+/** Node.js cannot make a longer string. */
+const maxFileBytes = 500 * 2 ** 20;
+
+/** Upper estimates of the heap that reading and checking need, in bytes. */
+const heapPerByte = 10;
+const heapPerOperation = 1200;
+const heapPerList = 250;
+
+const heapLimit = getHeapStatistics().heap_size_limit;
+
+function decodeWithinMemory(file: string, bytes: Uint8Array): string {
+  requireSize(file, bytes.length, maxFileBytes);
+  let needed = bytes.length * heapPerByte;
+  // The text alone can fill a small heap.
+  requireHeap(file, needed, heapLimit);
+
+  const text = decodeText(bytes);
+  for (const [found] of text.matchAll(/invoke|\[/g)) needed += found === '[' ? heapPerList : heapPerOperation;
+  requireHeap(file, needed, heapLimit);
+  return text;
+}
+
+export const budgetOf = ({ steps }: CheckOptions): Budget => ({
+  ...(steps !== undefined && { steps }),
+  bytes: Math.min(2 ** 30, Math.floor(usableHeap(heapLimit) / 2)),
+});
 
 /** Returns advice for a user who has named a stage instead of a file. */
 function suggestGrade(file: string): string[] {

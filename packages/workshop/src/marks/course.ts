@@ -5,6 +5,7 @@ import { basename, dirname, resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { byCourseOrder } from '../course-table.ts';
 import { UserError } from '../errors.ts';
+import { requireSize } from '../format-size.ts';
 import { decodeUnicode } from '../loader/decode-unicode.ts';
 import { root } from '../paths.ts';
 import { type Stage, stages } from '../stages.ts';
@@ -14,6 +15,7 @@ import type { Course, Milestones } from './rules.ts';
 export { courseFileName } from './course-file-names.ts';
 export type { Course, Milestones } from './rules.ts';
 
+const maxBytes = 2 ** 20;
 const privateName = 'course.private.yaml';
 
 /**
@@ -106,6 +108,7 @@ function readText(file: string): string {
   } catch (error) {
     throw new UserError(t('course-unreadable', { file, why: (error as Error).message }));
   }
+  requireSize(file, bytes.length, maxBytes);
   const lines = decodeUnicode(bytes).split(/\r\n?|\n/);
   // The decoder writes U+FFFD for invalid bytes, but a valid file can contain this character too.
   const line = isUtf8(bytes) ? 0 : lines.findIndex((each) => each.includes('\ufffd')) + 1;
