@@ -19,8 +19,9 @@ export function copyRepository(folder = claimFolder()): string {
   for (const path of ['packages', 'exercises', 'solutions', 'package.json']) copy(path);
   mkdirSync(join(folder, 'node_modules'));
   // Links to our own packages are relative, so they lead to the copy. Other packages are linked to the original folder.
+  // The class grader's sandbox imports @exodus/bytes, and may not follow a link out of the copy.
   for (const name of readdirSync(join(root, 'node_modules')))
-    if (ownScopes.includes(name)) copy(join('node_modules', name));
+    if (ownScopes.includes(name) || name === '@exodus') copy(join('node_modules', name));
     else symlinkSync(join(root, 'node_modules', name), join(folder, 'node_modules', name));
   return folder;
 }
