@@ -1,0 +1,55 @@
+/** Tests the questions before `cluster down` and `cluster up` delete keys. */
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { startWorkspace } from '../../testing/cluster-workspace.ts';
+
+const options = { timeout: 300_000 };
+const asTerminal = 'data:text/javascript,process.stdin.isTTY=process.stdout.isTTY=process.stderr.isTTY=true';
+
+async function startCluster() {
+  const workspace = await startWorkspace();
+  const { basePort, bin, cluster, env, folder } = workspace;
+  const url = `http://127.0.0.1:${basePort}/v1/kv/note`;
+  const answer = (input: string, ...args: string[]) =>
+    spawnSync(process.execPath, ['--import', asTerminal, bin, 'cluster', ...args], {
+      cwd: folder,
+      env,
+      input,
+      encoding: 'utf8',
+    });
+  expect((await cluster('up', '1', '--lineup=reference', `--base-port=${basePort}`)).code).toBe(0);
+  const put = async () => expect(await (await fetch(url, { method: 'PUT', body: 'kept' })).json()).toBe(true);
+  return { ...workspace, answer, put, get: async () => (await fetch(`${url}?raw`)).text() };
+}
+
+test('`down` asks in a terminal before it deletes keys, also those of stopped nodes', options, async () => {
+  const { answer, cluster, put, get, home } = await startCluster();
+  await put();
+  expect(answer('\n', 'down')).toMatchObject({ status: 1, stderr: expect.stringContaining('cluster stop') });
+  expect(await get()).toBe('kept');
+  await cluster('stop');
+  expect([answer('', 'down').status, existsSync(home)]).toEqual([1, true]);
+  expect([answer('y\n', 'down').status, existsSync(home)]).toEqual([0, false]);
+});
+
+test('`down` does not ask for an empty store', options, async () => {
+  const { answer, home } = await startCluster();
+  expect(answer('', 'down')).toMatchObject({ status: 0, stderr: '' });
+  expect(existsSync(home)).toBe(false);
+});
+
+test('`up` with other options offers to replace a stopped cluster, but only in a terminal', options, async () => {
+  const { answer, basePort, cluster, put, get } = await startCluster();
+  const sealed = ['up', '1', '--sealed', '--lineup=reference', `--base-port=${basePort}`];
+  await put();
+  expect(answer('y\n', ...sealed).stderr).toContain('already running');
+  await cluster('stop');
+  expect((await cluster(...sealed)).stderr).toContain('it has other options');
+  expect(answer('\n', ...sealed)).toMatchObject({ status: 2, stderr: expect.stringContaining('[y/N]') });
+  expect(answer('y\n', ...sealed, '--shares=1').stderr).toContain('--shares is "1"');
+  await cluster('up');
+  expect(await get()).toBe('kept');
+  await cluster('stop');
+  expect(answer('y\n', ...sealed)).toMatchObject({ status: 0, stdout: expect.stringContaining('Unseal Key 1') });
+});
