@@ -9,7 +9,7 @@ import { clusterCommand } from '../cluster-command.ts';
 import { networkName } from '../compose/compose-file.ts';
 import { ignoreNotFound } from '../docker/errors.ts';
 import { leaveInTurn } from '../docker/leave-in-turn.ts';
-import type { ComposeNode } from './compose-nodes.ts';
+import { type ComposeNode, projectLabel } from './compose-nodes.ts';
 
 /** Returns the nodes outside the largest side. Throws a `UserError` if two sides have several nodes. */
 export function chooseCutOffNodes(ids: readonly string[], groups: readonly (readonly string[])[]): string[] {
@@ -38,6 +38,15 @@ export async function cutOff(
     else await move(node, side, common, { Aliases: [node.id], IPAMConfig: { IPv4Address: node.address } });
   }
   if (ids.length === 0) await side.remove().catch(ignoreNotFound);
+}
+
+/** Removes the second network after `docker compose down`, which does not know it. Returns whether there was one. */
+export async function removeUnusedNetwork(docker: Docker, project: string): Promise<boolean> {
+  const side = docker.getNetwork(sideNetworkOf(project));
+  if (!(await side.inspect().catch(ignoreNotFound))) return false;
+  const containers = await docker.listContainers({ all: true, filters: { label: [`${projectLabel}=${project}`] } });
+  if (containers.length === 0) await side.remove();
+  return containers.length === 0;
 }
 
 export const isCutOff = ({ project, networks }: ComposeNode): boolean => networks.includes(sideNetworkOf(project));

@@ -1,0 +1,17 @@
+/** The part of `npm start` that gives a copied folder its own Compose project. */
+import { existsSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { UserError } from '@weekend/workshop/errors';
+import { root } from '@weekend/workshop/paths';
+import { printWarning } from '@weekend/workshop/terminal/output';
+
+export async function checkComposeProject(): Promise<void> {
+  // Without this file, Compose cannot start the nodes, and the large import is not needed.
+  if (!existsSync(join(root, '.env'))) return;
+  try {
+    await (await import('@weekend/cluster/compose/separate-copy')).separateCopy(resolve(root));
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    printWarning(error.message);
+  }
+}

@@ -1,0 +1,80 @@
+/**
+ * Gives a copied folder its own Compose project, because `docker compose down -v` there would delete the volumes of the original.
+ * A renamed folder keeps its project. The environment file and the compose file record the folder for which they were written.
+ */
+import { join } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { parseJson } from '@weekend/protocol/json';
+import { UserError } from '@weekend/workshop/errors';
+import { canAsk, confirm } from '@weekend/workshop/terminal/confirm';
+import { printWarning } from '@weekend/workshop/terminal/output';
+import { replaceFile, tryRead } from '@weekend/workshop/workspace/atomic-file';
+import { identifyFolder } from '../attach/compose-folder.ts';
+import { folderLabel, projectLabel } from '../attach/compose-nodes.ts';
+import { keyVariable } from '../config/node-settings.ts';
+import { dockerNameOf, image } from '../container.ts';
+import { findEngine } from '../docker/engine.ts';
+import { envName, folderComment, folderLine, projectHeading } from './compose-file.ts';
+import { appendLine, readVariable } from './env-file.ts';
+import { chooseProject, listGeneratedFiles, newProjectName, projectNames, projectVariable } from './project-name.ts';
+
+/** `output`: a compose file with an unusual name. Throws a `UserError` if only the user knows the answer, and there is no terminal. */
+export async function separateCopy(folder: string, output?: string): Promise<void> {
+  const env = join(folder, envName);
+  const files = listGeneratedFiles(folder, output);
+  const hasKey = keyOf(folder) !== undefined;
+  if (process.env[projectVariable] || (!hasKey && !files[0])) return;
+  const earlier = files[0] && tryRead(files[0]);
+  const recorded = parseJson(folderLine.exec(hasKey ? tryRead(env) : (earlier ?? ''))?.[1] ?? '');
+  if (recorded === folder) return;
+
+  const { name } = chooseProject(folder, earlier);
+  const isCopy = typeof recorded === 'string' ? isCopyOf(recorded, folder, name) : await isUnrecordedCopy(folder, name);
+  if (isCopy) {
+    const project = newProjectName();
+    appendLine(env, `${projectVariable}=${project}`, new RegExp(`^${projectVariable}=.*`, 'm'));
+    editAll(files, new RegExp(`^# ${projectHeading}.*`, 'm'), `# ${projectHeading}${project}`);
+    editAll(files, /image: raft-weekend-[0-9a-f]{8}/g, `image: ${image}`);
+    printWarning(t('compose-copy-separated', { project }));
+  }
+  editAll(files, folderLine, `# ${folderComment(folder)}`);
+  recordFolder(folder);
+}
+
+export const recordFolder = (folder: string): void =>
+  appendLine(join(folder, envName), `# ${folderComment(folder)}`, folderLine);
+
+const keyOf = (folder: string): string | undefined => readVariable(join(folder, envName), keyVariable);
+
+/** A new clone at the old path of a renamed folder has another key. A copy can have left out the file with the key. */
+function isCopyOf(original: string, folder: string, project: string): boolean {
+  const isOtherFolder = identifyFolder(original) !== identifyFolder(folder);
+  const hasSameKey = keyOf(original) !== undefined && [undefined, keyOf(original)].includes(keyOf(folder));
+  return isOtherFolder && hasSameKey && projectNames(original).includes(project);
+}
+
+/** Decides for files that record no folder. Their generated project name is the hash of the folder in which they were written. */
+async function isUnrecordedCopy(folder: string, project: string): Promise<boolean> {
+  if (project === dockerNameOf(folder)) return false;
+  const others = (await listWorkingFolders(project)).filter((each) => identifyFolder(each) !== identifyFolder(folder));
+  if (others.length > 0) return others.some((original) => isCopyOf(original, folder, project));
+  if (!/^raft-weekend-[0-9a-f]{8}$/.test(project)) return false;
+  if (!canAsk()) throw new UserError(t('compose-copy-unknown', { project }));
+  // The default answer cannot make this folder delete the volumes of another one.
+  return !(await confirm(t('compose-ask-moved', { project })));
+}
+
+/** Returns the folders in which Compose has created the project's containers. */
+async function listWorkingFolders(project: string): Promise<string[]> {
+  const filters = { label: [`${projectLabel}=${project}`] };
+  const containers = await (await findEngine())?.listContainers({ all: true, filters });
+  return (containers ?? []).flatMap(({ Labels }) => Labels[folderLabel] ?? []);
+}
+
+function editAll(files: readonly string[], pattern: RegExp, replacement: string): void {
+  for (const file of files)
+    replaceFile(
+      file,
+      tryRead(file).replace(pattern, () => replacement),
+    );
+}
