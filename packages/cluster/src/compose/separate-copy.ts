@@ -12,11 +12,11 @@ import { replaceFile, tryRead } from '@weekend/workshop/workspace/atomic-file';
 import { identifyFolder } from '../attach/compose-folder.ts';
 import { folderLabel, projectLabel } from '../attach/compose-nodes.ts';
 import { keyVariable } from '../config/node-settings.ts';
-import { dockerNameOf, image } from '../container.ts';
+import { dockerNameOf, image, newDockerName } from '../container.ts';
 import { findEngine } from '../docker/engine.ts';
 import { envName, folderComment, folderLine, projectHeading } from './compose-file.ts';
 import { appendLine, readVariable } from './env-file.ts';
-import { chooseProject, listGeneratedFiles, newProjectName, projectNames, projectVariable } from './project-name.ts';
+import { chooseProject, listGeneratedFiles, projectNames, projectVariable } from './project-name.ts';
 
 /** `output`: a compose file with an unusual name. Throws a `UserError` if only the user knows the answer, and there is no terminal. */
 export async function separateCopy(folder: string, output?: string): Promise<void> {
@@ -31,7 +31,7 @@ export async function separateCopy(folder: string, output?: string): Promise<voi
   const { name } = chooseProject(folder, earlier);
   const isCopy = typeof recorded === 'string' ? isCopyOf(recorded, folder, name) : await isUnrecordedCopy(folder, name);
   if (isCopy) {
-    const project = newProjectName();
+    const project = newDockerName();
     appendLine(env, `${projectVariable}=${project}`, new RegExp(`^${projectVariable}=.*`, 'm'));
     editAll(files, new RegExp(`^# ${projectHeading}.*`, 'm'), `# ${projectHeading}${project}`);
     editAll(files, /image: raft-weekend-[0-9a-f]{8}/g, `image: ${image}`);

@@ -23,8 +23,9 @@ export interface Names {
   isOurs(labels: Readonly<Record<string, string>>): boolean;
   /**
    * Finds the objects of this cluster only. The labels contain the cluster's folder, so other repositories are not affected.
+   * The name separates a renamed folder from a new one at its old path.
    */
-  filters: { label: string[] };
+  filters: { label: string[]; name?: string[] };
 }
 
 export function namesOf({ name, dockerName, dockerRoot = root }: ClusterConfig): Names {
@@ -37,6 +38,9 @@ export function namesOf({ name, dockerName, dockerRoot = root }: ClusterConfig):
     node: (id) => `${projectName}-${id}`,
     labels: (id) => (id === undefined ? labels : { ...labels, [nodeLabel]: id }),
     isOurs: (given) => Object.entries(labels).every(([label, value]) => given[label] === value),
-    filters: { label: Object.entries(labels).map(([label, value]) => `${label}=${value}`) },
+    filters: {
+      label: Object.entries(labels).map(([label, value]) => `${label}=${value}`),
+      ...(dockerName && { name: [dockerName] }),
+    },
   };
 }
