@@ -1,6 +1,8 @@
-/** Tests the questions before `cluster down` and `cluster up` delete keys. */
+/** Tests the questions and checks that keep a command from deleting keys. */
 import { spawnSync } from 'node:child_process';
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
 
@@ -52,4 +54,13 @@ test('`up` with other options offers to replace a stopped cluster, but only in a
   expect(await get()).toBe('kept');
   await cluster('stop');
   expect(answer('y\n', ...sealed)).toMatchObject({ status: 0, stdout: expect.stringContaining('Unseal Key 1') });
+});
+
+test('`npm start` gives a copied folder its own Compose project without a question', options, async () => {
+  const { folder, weekend } = await startWorkspace();
+  const original = temporaryFolder();
+  const text = `WEEKEND_CLUSTER_KEY=key\nCOMPOSE_PROJECT_NAME=first\n# Folder: ${JSON.stringify(original)}\n`;
+  for (const each of [original, folder]) writeFileSync(join(each, '.env'), text);
+  expect((await weekend()).stderr).toContain('its own, empty Compose project');
+  expect(readFileSync(join(folder, '.env'), 'utf8')).not.toContain('=first');
 });

@@ -1,4 +1,5 @@
-/** Writes the output of a command: text, or one JSON document. */
+/** Writes the output of a command: text, a question, or one JSON document. */
+import { createInterface } from 'node:readline';
 
 export function print(text: string): void {
   process.stdout.write(text.endsWith('\n') ? text : `${text}\n`);
@@ -11,4 +12,16 @@ export function printWarning(text: string): void {
 
 export function printJson(document: unknown): void {
   print(JSON.stringify(document, null, 2));
+}
+
+/** Returns whether a person can see a question and answer it. */
+export const canAsk = (): boolean => Boolean(process.stdin.isTTY && process.stdout.isTTY && process.stderr.isTTY);
+
+/** Returns true only for "yes". Enter alone, and the end of the input, mean "no". */
+export async function confirm(question: string): Promise<boolean> {
+  process.stderr.write(`${question} [y/N]${process.stdin.isTTY ? ' ' : '\n'}`);
+  const lines = createInterface({ input: process.stdin });
+  const { value = '' } = await lines[Symbol.asyncIterator]().next();
+  lines.close();
+  return /^(y|yes|はい)$/i.test(value.normalize('NFKC').trim());
 }
