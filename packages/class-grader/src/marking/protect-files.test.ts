@@ -11,6 +11,8 @@ const inputs = {
   'roster.csv': 'Name,Email\nada,ada@example.org\n',
 };
 
+const earlierTable = '\ufeffstudent,points,possible,name,login\r\nada,0,100,ada,ada\r\n';
+
 /** Checks a run in a folder with these additional files. `link` is a symbolic link to this folder. */
 async function checkRun(files: Record<string, string>, flags: Record<string, string> = {}): Promise<void> {
   const folder = temporaryFolder();
@@ -25,8 +27,8 @@ async function checkRun(files: Record<string, string>, flags: Record<string, str
 }
 
 test.for(Object.keys(inputs))('no report replaces the input %s', async (path) => {
-  await expect(checkRun({}, { csv: path })).rejects.toThrow('also reads that file');
-  await expect(checkRun({}, { html: `link/${path}` })).rejects.toThrow('also reads that file');
+  await expect(checkRun({}, { csv: path })).rejects.toThrow('would replace');
+  await expect(checkRun({}, { html: `link/${path}` })).rejects.toThrow('would replace');
 });
 
 test('the results folder cannot contain the submissions through a link', async () => {
@@ -43,6 +45,11 @@ test.for(['class.csv', 'class.html', 'class.json', 'mistakes.html', 'submissions
   },
 );
 
-test.for(['out/class.csv', 'in/marks.csv'])('--csv can replace %s', async (csv) => {
-  await expect(checkRun({ [csv]: 'earlier' }, { csv })).resolves.toBeUndefined();
+test.for(['out/class.csv', 'in/marks.csv'])('--csv replaces only an earlier table in %s', async (csv) => {
+  await expect(checkRun({ [csv]: earlierTable }, { csv })).resolves.toBeUndefined();
+  await expect(checkRun({ [csv]: 'Name,Exam\n' }, { csv })).rejects.toThrow('would replace');
+});
+
+test('--csv does not replace an earlier table that is the roster', async () => {
+  await expect(checkRun({ 'roster.csv': earlierTable }, { csv: 'roster.csv' })).rejects.toThrow('would replace');
 });

@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/workshop/errors';
-import { protectInputs } from '@weekend/workshop/files/protect-inputs';
-import { isInside, isSameFile } from '@weekend/workshop/paths';
+import { protectOutput } from '@weekend/workshop/files/protect-output';
+import { isSameFile } from '@weekend/workshop/paths';
 import type { Plan } from './plan.ts';
 import { readLastReport } from './settings.ts';
 
@@ -19,16 +19,13 @@ const replacedNames: readonly string[] = [
   'under-way',
 ];
 
-/** Throws if a report would replace an input, or if the first run into a folder would replace a file that no flag names. */
-export function protectFiles(
-  { folder, out, settings, rules }: Plan,
-  { csv, html }: { csv?: string; html?: string },
-): void {
-  for (const file of [csv ?? join(out, 'class.csv'), html ?? join(out, 'class.html')]) {
-    // A table or a page beside the submissions can be the report of the last run.
-    const isHandIn = isInside(file, folder) && !/\.(csv|html?)$/i.test(file);
-    protectInputs(file, [settings.roster, ...(rules?.files ?? []), isHandIn ? file : undefined]);
-  }
+/** Throws if a report would replace a file of another kind, or if the first run into a folder would replace any file. */
+export function protectFiles({ out, settings }: Plan, { csv, html }: { csv?: string; html?: string }): void {
+  protectOutput(csv, 'class-csv');
+  protectOutput(html, 'class-page');
+  // The table of an earlier run can serve as a roster.
+  if (settings.roster && isSameFile(settings.roster, csv ?? join(out, 'class.csv')))
+    throw new UserError(t('output-exists', { file: settings.roster }));
   // An interrupted run leaves its lock, but no report.
   if (existsSync(join(out, '.lock')) || readLastReport(out)?.stages) return;
   const file = replacedNames
