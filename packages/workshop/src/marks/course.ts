@@ -15,7 +15,7 @@ import type { Course, Milestones } from './rules.ts';
 export { courseFileName } from './course-file-names.ts';
 export type { Course, Milestones } from './rules.ts';
 
-const maxBytes = 2 ** 20;
+const maxBytes = 2 ** 18;
 const privateName = 'course.private.yaml';
 
 /**
