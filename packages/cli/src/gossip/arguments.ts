@@ -5,6 +5,7 @@ import { t } from '@weekend/messages/t';
 import { type HostPort, parseHostPort } from '@weekend/process';
 import { isUsableName } from '@weekend/serf';
 import { UserError } from '@weekend/workshop/errors';
+import { requireSize } from '@weekend/workshop/format-size';
 
 export function parseSeed(text: string, attempt: string): HostPort {
   const seed = parseHostPort(text);
@@ -40,6 +41,7 @@ export function readKey(file: string, attempt: string): Uint8Array {
 
 function readKeyFile(file: string, attempt: string): string {
   try {
+    requireSize(file, statSync(file).size, 2 ** 20);
     const text = readFileSync(file, 'utf8');
     if (process.platform !== 'win32' && (statSync(file).mode & 0o077) !== 0)
       throw new UserError(t('gossip-open-key', { attempt, file }));
