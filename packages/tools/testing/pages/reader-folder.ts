@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
+import { writeZip } from '@weekend/class-grader/write-zip';
 import { root } from '@weekend/workshop/paths';
 import { referenceFile, stages, stubFile } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -33,6 +34,11 @@ export async function prepareFolder(
   if (text.includes(' ../marks/submissions'))
     for (const [student, file] of Object.entries(sampleClass))
       cpSync(join(root, 'solutions/03-election', file), join(folder, '../marks/submissions', student, 'election.ts'));
+  if (text.includes(' ../marks/ada.zip')) {
+    const data = readFileSync(join(root, 'solutions/03-election/main-path.ts'));
+    mkdirSync(join(folder, '../marks'), { recursive: true });
+    writeFileSync(join(folder, '../marks/ada.zip'), writeZip([{ name: 'exercises/03-election/election.ts', data }]));
+  }
 }
 
 export async function createFolder(folder: string, kind: PagePlan['kind']): Promise<void> {

@@ -24,12 +24,13 @@ export function saveCopy(
   files: readonly Pick<StageFile, 'path' | 'text'>[],
   destination: Destination,
 ): string {
-  const contents = JSON.stringify([resolve(origin), files.map(({ path, text }) => [path, text])]);
+  const source = findOrigin(resolve(origin)) ?? resolve(origin);
+  const contents = JSON.stringify([source, files.map(({ path, text }) => [path, text])]);
   const hash = createHash('sha256').update(contents).digest('hex').slice(0, 12);
   const folder = join(folders[destination], hash);
 
   writeFileAtomic(join(folders[destination], '.gitignore'), '*\n');
-  writeFileAtomic(join(folder, originName), resolve(origin));
+  writeFileAtomic(join(folder, originName), source);
   for (const { path, text } of files) writeFileAtomic(join(folder, stage.folder, path), text);
   return join(folder, stage.folder, `${stage.name}.ts`);
 }
