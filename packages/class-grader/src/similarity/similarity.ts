@@ -14,8 +14,8 @@ import { withoutComments } from '@weekend/workshop/tokens';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { mapWithPauses } from '../progress.ts';
+import type { ClassReport, SimilarPair, Source } from '../report/document.ts';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
-import type { ClassReport, SimilarPair, Source } from './document.ts';
 import { findLines, fingerprints, sampleFingerprints, sequenceLength } from './fingerprints.ts';
 
 /** A match is listed from this similarity on, if both sides have at least `size` fingerprints. */
@@ -119,8 +119,8 @@ export function findSharedLines(
   pairKind: 'students' | 'with-reference',
 ): Set<number>[] {
   const { printsOf, given, knownNames } = readGivenCode(stage);
-  const wanted = pairKind === 'students' ? without(printsOf(others), given) : printsOf(others);
-  return texts.map((text) => findLines(text, knownNames, wanted));
+  const prints = pairKind === 'students' ? without(printsOf(others), given) : printsOf(others);
+  return texts.map((text) => findLines(text, knownNames, prints));
 }
 
 /** Returns the matches that stand out in this class. A group of several students is a pair with itself. */

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
 import { t } from '@weekend/messages/t';
 import { findStage, referenceFile, type Stage } from '@weekend/workshop/stages';
+import { coloredCode, linesOf, sideBySide } from '../report/comparison-table.ts';
+import type { ClassReport, SimilarPair, StudentRow } from '../report/document.ts';
+import { type Html, html, page } from '../report/html.ts';
+import { isOurPage, pageName } from '../report/page-names.ts';
 import { readFilesBelow } from '../swarm/swarm-job.ts';
-import { coloredCode, linesOf, sideBySide } from './comparison-table.ts';
-import type { ClassReport, SimilarPair, StudentRow } from './document.ts';
-import { type Html, html, page } from './html.ts';
-import { isOurPage, pageName } from './page-names.ts';
 import { findSharedLines } from './similarity.ts';
 
 /** A pair with one student is a match with the reference solution. */

@@ -8,7 +8,7 @@ import { gradeWithPoints } from '../../testing/grades.ts';
 import { readClassFolder } from '../collect/students.ts';
 import { collectClass } from '../collect/submission.ts';
 import { gradeClass } from '../grade-class.ts';
-import { writeReports } from './write.ts';
+import { writeReports } from '../report/write.ts';
 
 const own = readFileSync(join(import.meta.dirname, '../../testing/main-path-files/election-a.txt'), 'utf8');
 const extra = 'export class OnlyBen { static { do { debugger; } while (0); } }';

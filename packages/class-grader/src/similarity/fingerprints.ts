@@ -13,11 +13,11 @@ export const sequenceLength = 8;
 export const fingerprints = (text: string, knownNames: ReadonlySet<string>): string[] =>
   toFingerprints(listNodes(text), knownNames);
 
-/** Returns the numbers of the lines on which a node of one of the `wanted` fingerprints begins. */
-export function findLines(text: string, knownNames: ReadonlySet<string>, wanted: ReadonlySet<string>): Set<number> {
+/** Returns the numbers of the lines on which a node of one of the `prints` fingerprints begins. */
+export function findLines(text: string, knownNames: ReadonlySet<string>, prints: ReadonlySet<string>): Set<number> {
   const nodes = listNodes(text);
   const found = toFingerprints(nodes, knownNames).flatMap((print, i) =>
-    wanted.has(print) ? nodes.slice(i, i + sequenceLength) : [],
+    prints.has(print) ? nodes.slice(i, i + sequenceLength) : [],
   );
   return new Set(found.flatMap(({ loc }) => loc?.start.line ?? []));
 }
