@@ -33,6 +33,7 @@ test.for(['', '.zip'])('each command finds the stage in ada%s, and names its fil
   for (const [code, ...words] of [
     [0, 'grade', 'election', ...quick, '--submission', path],
     [0, 'grade', 'election', ...quick, '--lineup', `election=${path}`],
+    [0, 'replay', 'election', ...quick, '--submission', path],
     [1, 'diff', 'election', '--submission', path],
   ] as const) {
     const result = await weekend(...words);
