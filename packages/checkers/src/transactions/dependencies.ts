@@ -1,7 +1,7 @@
 /** Finds the dependencies between transactions, from the versions of each key and from real time. */
 
-import type { Transaction } from '../read/read-transactions.ts';
 import type { DependencyGraph } from './dependency-graph.ts';
+import type { Transaction } from './transaction.ts';
 import type { Version } from './versions.ts';
 
 export function addDependencies(graph: DependencyGraph, version: Version, key: string): void {

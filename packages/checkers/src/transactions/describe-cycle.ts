@@ -4,9 +4,9 @@
  */
 
 import { formatValue } from '../display/format-value.ts';
-import type { Transaction } from '../read/read-transactions.ts';
 import { texts } from '../texts/texts.ts';
 import type { Edge } from './dependency-graph.ts';
+import type { Transaction } from './transaction.ts';
 
 export function describeCycle(
   cycle: readonly Edge[],

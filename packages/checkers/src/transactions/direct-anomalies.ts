@@ -4,8 +4,8 @@
  */
 import { formatValue } from '../display/format-value.ts';
 import { identity } from '../identity.ts';
-import type { Transaction } from '../read/read-transactions.ts';
 import { texts } from '../texts/texts.ts';
+import type { Transaction } from './transaction.ts';
 import { isBeginning, type KeyAccesses, type Read, type Version } from './versions.ts';
 
 export interface Anomaly {

@@ -3,8 +3,8 @@
  * limited number of clients. Even if it finds no order, an order may exist.
  */
 import { identity } from '../identity.ts';
-import type { Transaction } from '../read/read-transactions.ts';
 import { visitReads } from './own-accesses.ts';
+import type { Transaction } from './transaction.ts';
 
 interface Register {
   current: unknown;

@@ -1,6 +1,6 @@
 /** Compares each read of a transaction with the transaction's own earlier reads and writes. */
 import { identity } from '../identity.ts';
-import type { Transaction, TransactionAccess, TransactionModel } from '../read/read-transactions.ts';
+import type { Transaction, TransactionAccess, TransactionModel } from './transaction.ts';
 
 /**
  * What a transaction knows about a key from its own accesses: the whole value, or only the elements that it appended to

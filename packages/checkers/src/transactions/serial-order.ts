@@ -7,10 +7,10 @@ import type { Operation } from '../history.ts';
 import { identity } from '../identity.ts';
 import { linearizable } from '../linearizable/linearizable.ts';
 import type { Model } from '../models/model.ts';
-import type { Transaction, TransactionAccess } from '../read/read-transactions.ts';
 import { texts } from '../texts/texts.ts';
 import type { Budget } from '../verdict.ts';
 import { hasGreedyOrder } from './greedy-order.ts';
+import type { Transaction, TransactionAccess } from './transaction.ts';
 import type { IsolationLevel, TransactionVerdict } from './transaction-verdict.ts';
 
 type Store = Readonly<Record<string, unknown>>;

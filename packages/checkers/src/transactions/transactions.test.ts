@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { readTransactions, type TransactionModel } from '../read/read-transactions.ts';
+import { readTransactions } from '../read/read-transactions.ts';
+import type { TransactionModel } from './transaction.ts';
 import type { IsolationLevel } from './transaction-verdict.ts';
 import { judgeTransactions } from './transactions.ts';
 

@@ -9,7 +9,6 @@
 import { formatValue } from '../display/format-value.ts';
 import { identity } from '../identity.ts';
 import { lineError } from '../read/line-error.ts';
-import type { Transaction, TransactionModel } from '../read/read-transactions.ts';
 import { texts } from '../texts/texts.ts';
 import type { Budget } from '../verdict.ts';
 import { addDependencies, addRealTime } from './dependencies.ts';
@@ -18,6 +17,7 @@ import { describeCycle } from './describe-cycle.ts';
 import { AnomalyReport, checkList, checkLostUpdates, checkRegister } from './direct-anomalies.ts';
 import { visitReads } from './own-accesses.ts';
 import { searchSerialOrder } from './serial-order.ts';
+import type { Transaction, TransactionModel } from './transaction.ts';
 import type { IsolationLevel, TransactionVerdict } from './transaction-verdict.ts';
 import { isOrderUnknown, type KeyAccesses, listVersions, registerVersions } from './versions.ts';
 import { findWorstCycle } from './worst-cycle.ts';

@@ -2,7 +2,7 @@
  * Generates small random histories of transactions. Each one is first run on a correct store, so that many are legal.
  * Half of them then get one or two changed reads, so that many are slightly wrong.
  */
-import type { Transaction, TransactionAccess, TransactionModel } from '../../src/read/read-transactions.ts';
+import type { Transaction, TransactionAccess, TransactionModel } from '../../src/transactions/transaction.ts';
 import type { RandomSource } from './random-histories.ts';
 
 export function randomTransactions(random: RandomSource, model: TransactionModel): Transaction[] {
