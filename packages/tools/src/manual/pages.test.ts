@@ -17,7 +17,7 @@ test('the list of commands has the defaults that --help shows', async () => {
 
 test('a command names a shared option without its explanation, but keeps its own text for the same flag', async () => {
   const sections = (await formatCommands()).split(/^#+ /m);
-  const sectionOf = (name: string): string | undefined => sections.find((each) => each.startsWith(`weekend ${name}\n`));
+  const sectionOf = (name: string): string | undefined => sections.find((text) => text.split(/\s/)[1] === name);
   expect(sectionOf('watch')).toContain('Accepts `--submission`.');
   expect(sectionOf('watch')).not.toContain('instead of your own');
   expect(sectionOf('diff')).toContain('| `--submission <file>` | Compare this file');
