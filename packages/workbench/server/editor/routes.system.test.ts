@@ -149,6 +149,19 @@ test.for([
   expect([await save(main, 'newer'), readdirSync(join(root, folder))]).toEqual(['saved', ['election.ts']]);
 });
 
+test('saves on a disk without hard links', async () => {
+  const { root, save, read } = await openEditor();
+  const spy = vi.spyOn(fs, 'linkSync').mockImplementation(() => {
+    throw Object.assign(new Error('operation not permitted'), { code: 'EPERM' });
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    spy.mockRestore();
+    syncBuiltinESMExports();
+  });
+  expect([await save(main, 'new'), read(), readdirSync(join(root, folder))]).toEqual(['saved', 'new', ['election.ts']]);
+});
+
 test('refuses an invalid request, and a text above 1 MB', async () => {
   const { put, save, read } = await openEditor();
   for (const body of ['{', 'null', '{"kind":"save","text":"","base":"","tab":""}'])

@@ -64,7 +64,7 @@ function renameIfUnchanged(draft: string, file: string, version: string): void {
   const old = `${draft}.old`;
   if (existsSync(file)) renameWhenFree(file, old);
   try {
-    linkSync(draft, file);
+    linkOrRename(draft, file);
     if (existsSync(old) && readSource(old).version !== version) throw new WriteRefused('changed');
   } catch (error) {
     const hasNewerFile = (error as NodeJS.ErrnoException).code === 'EEXIST';
@@ -73,6 +73,16 @@ function renameIfUnchanged(draft: string, file: string, version: string): void {
     throw hasNewerFile ? new WriteRefused('changed') : error;
   }
   for (const each of [old, draft]) rmSync(each, { force: true });
+}
+
+/** Renames the draft on a disk without hard links, such as a shared folder of a VM. Each system has its own error code for that. */
+function linkOrRename(draft: string, file: string): void {
+  try {
+    linkSync(draft, file);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EEXIST') throw error;
+    renameWhenFree(draft, file);
+  }
 }
 
 /** Encodes a text with the encoding and the byte-order mark of `old`. */
