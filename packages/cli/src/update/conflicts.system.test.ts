@@ -3,9 +3,13 @@ import { expect, test } from 'vitest';
 import { framework, outdatedClone } from '../../testing/update/outdated-clone.ts';
 
 /** Returns a clone in which the user and the release have each committed a change to the same line of `file`. */
-function cloneWithChange(file: string, own: string): ReturnType<typeof outdatedClone> {
+function cloneWithChange(
+  file: string,
+  own: string,
+  released = "type A = 'a' | 'b';\nconst f = (x) => x < 1;\n",
+): ReturnType<typeof outdatedClone> {
   const clone = outdatedClone();
-  clone.remote.commit({ [file]: "type A = 'a' | 'b';\nconst f = (x) => x < 1;\n" });
+  clone.remote.commit({ [file]: released });
   clone.update();
   clone.remote.commit({ [file]: 'newer' });
   clone.commit({ [file]: own });
@@ -50,4 +54,18 @@ test('a conflict needs no answer after a formatter, or if the update keeps the f
   const formatted = cloneWithChange(framework, 'type A =\r\n  | "a"\r\n  | "b"\r\nconst f = x => x < 1\r\n');
   expect([formatted.update(), formatted.read(framework)]).toEqual([expect.stringContaining('now has'), 'newer']);
   expect(cloneWithChange('docs/a.md', changedCode).update()).toContain('Kept your docs/a.md');
+});
+
+test.each([
+  ['return a + b * c;', 'return (a + b) * c;'],
+  ['f(g(a), b);', 'f(g(a, b));'],
+  ['a === 1;', "a === '1';"],
+  ['[a, b] = c;', '[, a, b] = c;'],
+])('the change from %s to %s is no formatting', (released, own) => {
+  expect(cloneWithChange(framework, own, released).update()).toMatch(/Nothing was changed.*exit 2/s);
+});
+
+test('wrapped lines are formatting', () => {
+  const own = 'return (\n  f(\n    a,\n  ) &&\n  b\n);\nc && (\n  <p />\n);';
+  expect(cloneWithChange(framework, own, 'return f(a) && b;\nc && <p />;').update()).toContain('now has');
 });
