@@ -17,7 +17,8 @@ test('the list of commands has the defaults that --help shows', async () => {
 
 test('a command names a shared option without its explanation, but keeps its own text for the same flag', async () => {
   const sections = (await formatCommands()).split(/^#+ /m);
-  const sectionOf = (name: string): string | undefined => sections.find((text) => text.split(/\s/)[1] === name);
+  const sectionOf = (name: string): string | undefined =>
+    sections.find((each) => new RegExp(`^weekend ${name}\\s`).test(each));
   expect(sectionOf('watch')).toContain('Accepts `--submission`.');
   expect(sectionOf('watch')).not.toContain('instead of your own');
   expect(sectionOf('diff')).toContain('| `--submission <file>` | Compare this file');
