@@ -201,3 +201,18 @@ test.for([
   await expect(pendingWrite).rejects.toThrow(error);
   await expect(pendingWrite).rejects.toThrow('the store is full (quota: 7 MB). Delete keys');
 });
+
+test('from 2,000 writes on, a write waits for a free session, and its timeout includes the wait', async () => {
+  const { asker: client, sent, answer, last } = createClient();
+  const outcomes = Promise.allSettled(Array.from({ length: 2_002 }, () => client.write(write, 1_000)));
+  expect(sent).toHaveLength(2_000);
+  const { session } = last().request.id;
+  answer(done);
+  await vi.advanceTimersByTimeAsync(1_100);
+  expect(sent.slice(2_000).map(({ request }) => request.id)).toEqual([{ session, seq: 2 }]);
+  expect((await outcomes).slice(-3)).toEqual([
+    { status: 'fulfilled', value: done },
+    { status: 'rejected', reason: expect.any(WriteOutcomeUnknown) },
+    { status: 'rejected', reason: expect.any(RequestFailed) },
+  ]);
+});
