@@ -25,6 +25,8 @@ test('a full store refuses writes with 507, also after a restart, until keys are
   const put = (key: string): Promise<Response> => fetch(url(key), { method: 'PUT', body: 'x'.repeat(400_000) });
   const statusOf = async (response: Promise<Response>): Promise<number> => (await response).status;
 
+  // Waits for the leader. A write that is retried after an election gets 500, because its first try may have been applied.
+  expect(await statusOf(fetch(url('a?consistent')))).toBe(404);
   const statuses = await Promise.all(['a', 'b', 'c', 'd'].map((key) => statusOf(put(key))));
   expect(statuses.sort()).toEqual([200, 200, 507, 507]);
 
