@@ -3,13 +3,11 @@ export { explore } from './explore.ts';
 export type {
   Cluster,
   ExploreOptions,
-  InitialMessage,
   Injection,
   Invariant,
   ModelOptions,
   Network,
   NodeStart,
-  Start,
   TurnObservation,
 } from './options.ts';
 export { defaultBudget } from './options.ts';

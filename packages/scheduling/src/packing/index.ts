@@ -2,4 +2,4 @@
 export { compactCell } from './compact-cell.ts';
 export { type Cell, drawCell } from './generated-cell.ts';
 export { emptyMachine, type Packing, pack } from './pack.ts';
-export { takeEmptiest, takeRandom } from './policies.ts';
+export { takeRandom } from './policies.ts';
