@@ -22,7 +22,6 @@ Exit code 0 if all wrong solutions fail and all correct ones pass, otherwise 1.`
 
 const startTime = performance.now();
 const options = {
-  stage: { type: 'string', multiple: true },
   whole: { type: 'boolean', default: false },
   machine: { type: 'boolean', default: false },
   lineups: { type: 'boolean', default: false },
@@ -45,8 +44,7 @@ function parseCommandLine() {
     for (const flag of ['seed', 'seeds'] as const)
       if (!/^[1-9]\d*$/.test(values[flag]))
         throw new Error(`--${flag} is "${values[flag]}". Expected a whole number from 1.`);
-    const names = [...positionals, ...(values.stage ?? [])];
-    return { flags: values, chosen: names.length > 0 ? names.map(findStage) : stages };
+    return { flags: values, chosen: positionals.length > 0 ? positionals.map(findStage) : stages };
   } catch (error) {
     console.error(`${(error as Error).message}\n\n${usage}`);
     return process.exit(2);

@@ -4,6 +4,7 @@
  * - `// step 3`: step 3 adds the next function, statement or property. Step 0 is the stub.
  * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
  */
+import { walk } from '@weekend/mutation-tests/syntax';
 import { withoutComments } from '@weekend/workshop/tokens';
 import {
   type ExportNamedDeclaration,
@@ -12,7 +13,6 @@ import {
   type Program,
   parseSync,
   type Statement,
-  visitorKeys,
 } from 'oxc-parser';
 
 const stepComment = /^ *\/\/ step (\d+)(?:(?: to (\d+))? only: (.*))?\n/gm;
@@ -36,7 +36,8 @@ export function exported({ body }: Program, file: string): { whole: ExportNamedD
 }
 
 function removeLaterSteps(source: string, step: number): string {
-  const nodes = descendants(parseSync('stage.ts', source).program);
+  const nodes: Node[] = [];
+  walk(parseSync('stage.ts', source).program, (node) => nodes.push(node));
   let code = '';
   let from = 0;
   for (const { 0: comment, 1: first, 2: last = first, 3: line, index } of source.matchAll(stepComment)) {
@@ -84,11 +85,3 @@ function nextNode(nodes: readonly Node[], position: number, comment: string): No
   if (!node) throw new Error(`Cannot derive a checkpoint: no code follows the comment "${comment.trim()}"`);
   return node;
 }
-
-const descendants = (node: Node): Node[] => [
-  node,
-  ...(visitorKeys[node.type] ?? [])
-    .flatMap((key) => node[key as keyof Node] as unknown as Node | Node[])
-    .filter(Boolean)
-    .flatMap(descendants),
-];
