@@ -47,6 +47,13 @@ test('a named file is taken whatever its name, with a renamed import', async () 
   expect((await weekend('grade', 'election', ...quick, '--submission', join(folder, 'kv-store.ts.txt'))).code).toBe(0);
 });
 
+test.for(['.zip', '/election.ts.txt'])('watch refuses ada%s, because a copy does not follow edits', async (ending) => {
+  const { weekend } = await startWorkspace();
+  const path = handIn({ 'election.ts.txt': referenceText }) + ending;
+  const { code, stderr } = await weekend('watch', 'election', '--submission', path);
+  expect([code, stderr.replaceAll(/\s+/g, ' ')]).toEqual([2, expect.stringContaining('would miss your changes')]);
+});
+
 test.for<[Record<string, string>, string]>([
   [{ 'notes.txt': '' }, 'it does not contain election.ts'],
   [{ 'work.rar': 'Rar!' }, 'it is a RAR archive'],
