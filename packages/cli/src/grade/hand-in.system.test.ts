@@ -47,6 +47,13 @@ test('a named file is taken whatever its name, with a renamed import', async () 
   expect((await weekend('grade', 'election', ...quick, '--submission', join(folder, 'kv-store.ts.txt'))).code).toBe(0);
 });
 
+test('the command to grade again names the archive, and not its copy', async () => {
+  const { weekend } = await startWorkspace();
+  const archive = `${handIn(inParts)}.zip`;
+  const { stdout } = await weekend('grade', 'election', ...quick, '--submission', archive);
+  expect(stdout).toContain(`grade election --submission ${archive}`);
+});
+
 test.for(['.zip', '/election.ts.txt'])('watch refuses ada%s, because a copy does not follow edits', async (ending) => {
   const { weekend } = await startWorkspace();
   const path = handIn({ 'election.ts.txt': referenceText }) + ending;

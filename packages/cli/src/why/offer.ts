@@ -2,6 +2,7 @@
 import { purposeOf } from '@weekend/lessons/purpose';
 import { t } from '@weekend/messages/t';
 import type { Failure } from '@weekend/workshop/grade';
+import { findOrigin } from '@weekend/workshop/hand-in/copies';
 import { isSameFile } from '@weekend/workshop/paths';
 import { type Stage, stubFile } from '@weekend/workshop/stages';
 import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
@@ -19,7 +20,8 @@ export function offerWhy(stage: Stage, file: string, milestone: string, failure:
 export const brokeRule = (failure: Failure | undefined): boolean =>
   failure?.kind === 'broken' || failure?.kind === 'threw';
 
+/** Returns the command for this file. For a copy, it names the hand-in, because the copy does not follow edits. */
 export function commandFor(name: string, stage: Stage, file: string): string {
-  const submission = isSameFile(file, stubFile(stage)) ? '' : ` --submission ${formatPath(file)}`;
+  const submission = isSameFile(file, stubFile(stage)) ? '' : ` --submission ${formatPath(findOrigin(file) ?? file)}`;
   return `${weekendCommand()} ${name} ${stage.name}${submission}`;
 }
