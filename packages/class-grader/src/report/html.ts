@@ -71,6 +71,7 @@ section.milestone { border-left: 3px solid var(--bad); padding-left: 1rem; margi
 a { color: inherit; }
 .lanes { max-width: 44rem; margin: 1rem 0; }
 table.functions { table-layout: fixed; width: 100%; }
+@media screen and (max-width: 44rem) { table.functions { display: block; overflow-x: auto; } table.functions td { min-width: 17rem; } }
 pre.code { white-space: pre-wrap; overflow-wrap: anywhere; margin: .3rem 0; font-size: .8rem; }
 pre.code > span { display: block; padding-left: 11ch; text-indent: -11ch; }
 pre.code i { display: inline-block; width: 5ch; text-indent: 0; opacity: .7; font-style: normal; user-select: none; }
