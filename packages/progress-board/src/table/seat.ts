@@ -24,10 +24,10 @@ export { tableLimits } from './limits.ts';
 export { type NodeView, nodeId, type Round, toOneLine } from './messages.ts';
 
 export type SeatEvent = Round | Waiting | { kind: 'disconnected' };
-export type SeatRefusal = TableRefusal | 'earlier-release' | 'other-release';
+export type SeatRefusal = TableRefusal | 'other-release';
 
 const retryMs = 500;
-const refusalByStatus: Record<number, SeatRefusal> = { 404: 'earlier-release', 426: 'other-release' };
+const refusalByStatus: Record<number, SeatRefusal> = { 404: 'other-release', 426: 'other-release' };
 
 export class TableSeat {
   readonly tunnel: Tunnel;

@@ -99,11 +99,7 @@ const isRead = (request: Operation): boolean =>
 
 /** The API promises that a request with one of these responses did nothing. */
 const hadNoEffect = ({ status, text }: HttpResult): boolean =>
-  status === 'refused' ||
-  status === 429 ||
-  status === 501 ||
-  status === 507 ||
-  /^No cluster leader|must support sessions/.test(text);
+  status === 'refused' || status === 429 || status === 501 || status === 507 || text.startsWith('No cluster leader');
 
 const isAnswered = ({ end }: Call): boolean =>
   end !== undefined &&

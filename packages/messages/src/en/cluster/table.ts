@@ -11,7 +11,6 @@ export const tableWords = {
   'seat-full': 'it has {count} students already. Choose another table.',
   'seat-replaced':
     'a copy of your folder has joined with the same key. In the copy, join the board again with another name.',
-  'seat-earlier-release': 'the board is from an earlier release. Ask your mentor to update it.',
   'seat-other-release':
     'the board is from another release. The board and all laptops of a table need the same release. Ask your mentor which one to use.',
   'seat-twice': 'this command is already running in another terminal. Press Ctrl-C there.',
