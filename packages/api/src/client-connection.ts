@@ -84,9 +84,9 @@ export class ClientConnection {
 
   read(chunk: Buffer): void {
     try {
-      for (const text of this.#reader.frames(chunk)) {
+      for (const frame of this.#reader.frames(chunk)) {
         this.#stopFrameTimer();
-        this.#handleFrame(JSON.parse(text));
+        this.#handleFrame(JSON.parse(frame.toString()));
       }
       this.#watchPartialFrame();
     } catch (error) {

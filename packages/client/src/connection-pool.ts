@@ -74,13 +74,7 @@ export class ConnectionPool {
     const reports = this.#connections.flatMap(({ leaderInfo }) =>
       leaderInfo && leaderInfo.leader !== null ? [leaderInfo] : [],
     );
-    const newest = reports.reduce((best, report) => (report.term > best.term ? report : best), {
-      term: -1,
-      leader: null,
-    } as {
-      term: number;
-      leader: string | null;
-    });
-    this.#onLeader(newest.leader);
+    const [newest] = reports.sort((a, b) => b.term - a.term);
+    this.#onLeader(newest?.leader ?? null);
   }
 }

@@ -27,6 +27,6 @@ test('requests share a frame, unless it could exceed the limit of a node', async
   const [, socket] = await once(server, 'upgrade');
   socket.write(`HTTP/1.1 101 Switching Protocols\r\nConnection: Upgrade\r\nUpgrade: ${upgradeName}\r\n\r\n`);
   socket.write(frameOf(JSON.stringify({ kind: 'news', node: 'n1', leader: 'n1', term: 1 })));
-  const frames = [...new FrameReader(clientFrameLimit).frames(Buffer.concat(await socket.toArray()))];
+  const frames = [...new FrameReader(clientFrameLimit).frames(Buffer.concat(await socket.toArray()))].map(String);
   expect(frames.map((frame) => JSON.parse(frame).requests.length)).toEqual([2, 1]);
 });

@@ -118,7 +118,7 @@ export class Connection {
     socket.setNoDelay(true).setKeepAlive(true).setTimeout(0);
     const reader = new FrameReader(nodeFrameLimit);
     const read = (chunk: Buffer) => {
-      for (const text of reader.frames(chunk)) this.#onFrame(JSON.parse(text) as NodeFrame);
+      for (const frame of reader.frames(chunk)) this.#onFrame(JSON.parse(frame.toString()) as NodeFrame);
     };
     socket.on('data', read);
     // Ignores the error, because every error is followed by `close`.

@@ -8,7 +8,8 @@ test.each([1, 2, 3, 5, 1_000, 1_000_000])('in pieces of %i bytes', (size) => {
   const bytes = Buffer.concat(texts.map(frameOf));
   const reader = new FrameReader(100_000);
   const frames: string[] = [];
-  for (let at = 0; at < bytes.length; at += size) frames.push(...reader.frames(bytes.subarray(at, at + size)));
+  for (let at = 0; at < bytes.length; at += size)
+    frames.push(...Array.from(reader.frames(bytes.subarray(at, at + size)), String));
   expect(frames).toEqual(texts);
 });
 

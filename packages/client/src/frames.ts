@@ -7,7 +7,7 @@ export class OversizedFrame extends Error {
 }
 
 /** Splits a TCP stream into frames. Most frames arrive in one chunk and are not copied. */
-export class ByteFrameReader {
+export class FrameReader {
   /** The maximum frame size in bytes. Can be changed between two frames. */
   limit: number;
   #chunks: Buffer[] = [];
@@ -59,23 +59,6 @@ export class ByteFrameReader {
   #buffer(part: Buffer): void {
     this.#chunks.push(part);
     this.#bufferedBytes += part.length;
-  }
-}
-
-/** Splits received data into texts. */
-export class FrameReader {
-  readonly #reader: ByteFrameReader;
-
-  constructor(limit: number) {
-    this.#reader = new ByteFrameReader(limit);
-  }
-
-  get hasPartialFrame(): boolean {
-    return this.#reader.hasPartialFrame;
-  }
-
-  *frames(chunk: Buffer): Generator<string> {
-    for (const frame of this.#reader.frames(chunk)) yield frame.toString('utf8');
   }
 }
 
