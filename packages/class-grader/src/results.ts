@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { listEntries } from '@weekend/grading/list-folder';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import type { Grade } from '@weekend/workshop/grade';
 import { root } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
@@ -100,10 +100,6 @@ export function fingerprintOf(folders: readonly string[]): string {
 }
 
 const codeBelow = (folder: string): string[] =>
-  listEntries(folder)
-    .flatMap((entry) => {
-      const path = join(folder, entry.name);
-      if (entry.isDirectory()) return entry.name === 'node_modules' ? [] : codeBelow(path);
-      return entry.isFile() && path.endsWith('.ts') && !path.endsWith('.test.ts') ? [path] : [];
-    })
-    .sort();
+  listFilesBelow(folder, ['node_modules'])
+    .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
+    .map((path) => join(folder, path));

@@ -14,9 +14,10 @@ export const listEntries = (folder: string | URL): Dirent[] =>
 /** Returns the sorted names in a folder. */
 export const listFolder = (folder: string | URL): string[] => listEntries(folder).map(({ name }) => name);
 
-/** Returns the relative paths of all files below a folder, with `/` on all systems. Leaves out symbolic links. */
-export const listFilesBelow = (folder: string): string[] =>
+/** Returns the relative paths of all files below a folder, with `/` on all systems. Leaves out symbolic links, and the folders named in `skipped`. */
+export const listFilesBelow = (folder: string, skipped: readonly string[] = []): string[] =>
   listEntries(folder).flatMap((entry) => {
-    if (entry.isDirectory()) return listFilesBelow(join(folder, entry.name)).map((path) => `${entry.name}/${path}`);
-    return entry.isFile() ? [entry.name] : [];
+    if (entry.isFile()) return [entry.name];
+    if (!entry.isDirectory() || skipped.includes(entry.name)) return [];
+    return listFilesBelow(join(folder, entry.name), skipped).map((path) => `${entry.name}/${path}`);
   });
