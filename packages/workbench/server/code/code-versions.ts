@@ -42,10 +42,8 @@ export function findCodeVersions(modules: readonly Module[]): CodeVersions {
         choice[who] = url;
         break;
       case 'mutant':
-        if (url) choice.mutants.push(url);
-        break;
       case 'variant':
-        if (url) choice.variants.push(url);
+        if (url) choice[`${who}s`].push(url);
         break;
       case 'checkpoint':
         choice.checkpoints[Number(name.slice('step-'.length)) - 1] = url;
