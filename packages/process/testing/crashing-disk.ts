@@ -68,7 +68,8 @@ export class CrashingDisk {
     rm: (path: string) => this.#run(() => this.#names.delete(path)),
     open: (path: string, flags: string) =>
       this.#run(() => {
-        if (flags === 'r') return { sync: () => this.#run(() => this.#syncFolder(path)), close: async () => {} };
+        if (flags === 'r')
+          return { sync: () => this.#run(() => this.#syncFolder(path)), [Symbol.asyncDispose]: async () => {} };
         return this.#handleOf((flags === 'a' && this.#names.get(path)) || this.#create(path));
       }),
   };
@@ -112,7 +113,7 @@ export class CrashingDisk {
           if (append(bytes) < bytes.length) throw systemError('ENOSPC');
         }),
       datasync: () => this.#run(() => (inode.synced = inode.content.length)),
-      close: async () => {},
+      [Symbol.asyncDispose]: async () => {},
     };
   }
 

@@ -1,6 +1,6 @@
 /** The interface of a cluster that can be measured: ours or etcd. */
 
-export interface Store {
+export interface Store extends AsyncDisposable {
   name: string;
   put(key: string, value: string): Promise<unknown>;
   /**
@@ -14,5 +14,4 @@ export interface Store {
    * for it.
    */
   failOver(): Promise<number>;
-  down(): Promise<void>;
 }

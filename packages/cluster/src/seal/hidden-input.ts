@@ -3,13 +3,12 @@ import { on } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ReadStream } from 'node:tty';
 
-export interface HiddenInput {
+interface HiddenInput extends Disposable {
   /**
    * Shows a question and returns the line that the user enters. Returns `undefined` after the last line, or if the user
    * pressed Ctrl-C or Ctrl-D.
    */
   readSecret(question: string): Promise<string | undefined>;
-  close(): void;
 }
 
 export const hiddenInput = (): HiddenInput => (process.stdin.isTTY ? terminalInput(process.stdin) : pipedInput());
@@ -24,7 +23,7 @@ function pipedInput(): HiddenInput {
         if (done || value.trim()) return value;
       }
     },
-    close: () => reader.close(),
+    [Symbol.dispose]: () => reader.close(),
   };
 }
 
@@ -39,7 +38,7 @@ function terminalInput(terminal: ReadStream): HiddenInput {
       process.stdout.write('\n');
       return line;
     },
-    close: () => terminal.setRawMode(false).pause(),
+    [Symbol.dispose]: () => terminal.setRawMode(false).pause(),
   };
 }
 
