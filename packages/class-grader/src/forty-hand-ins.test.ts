@@ -5,8 +5,8 @@
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { availableParallelism, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import { election, referenceText } from '@weekend/workshop/testing/submissions';
-import { withoutComments } from '@weekend/workshop/tokens';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fortyHandIns, type HandInForm, writeHandIns } from '../testing/forty-hand-ins.ts';
 import { gradeWithPoints } from '../testing/grades.ts';

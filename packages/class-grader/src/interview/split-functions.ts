@@ -1,5 +1,5 @@
 /** Splits a source file into its functions. Parses the code, and never runs it. */
-import type { CodeLine } from '@weekend/workshop/comparison';
+import type { CodeLine } from '@weekend/workshop/comparison/compare';
 import { parseSource } from '@weekend/workshop/parse-source';
 import type { AnyNode } from 'acorn';
 import { full } from 'acorn-walk';

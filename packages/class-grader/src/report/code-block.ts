@@ -1,5 +1,5 @@
 /** Shows lines of code with their numbers. */
-import type { CodeLine } from '@weekend/workshop/comparison';
+import type { CodeLine } from '@weekend/workshop/comparison/compare';
 import { type Html, html } from './html.ts';
 
 type ShownLine = CodeLine & { differs?: boolean; colored?: Html };

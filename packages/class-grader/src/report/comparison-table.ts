@@ -1,6 +1,11 @@
 /** Shows a comparison by function in two columns, on the mentor's pages and in the workbench. */
 import { t } from '@weekend/messages/t';
-import { type CodeLine, type ComparedLine, type Comparison, describeComparison } from '@weekend/workshop/comparison';
+import {
+  type CodeLine,
+  type ComparedLine,
+  type Comparison,
+  describeComparison,
+} from '@weekend/workshop/comparison/compare';
 import { highlight } from '@weekend/workshop/highlight';
 import type { Stage } from '@weekend/workshop/stages';
 import { codeBlock } from './code-block.ts';

@@ -5,12 +5,12 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import { readSolution } from '@weekend/workshop/files/solution';
 import { findUnwrittenInSolution } from '@weekend/workshop/main-path';
 import { root } from '@weekend/workshop/paths';
 import { checkpointFiles, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
-import { withoutComments } from '@weekend/workshop/tokens';
 import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { mapWithPauses } from '../progress.ts';

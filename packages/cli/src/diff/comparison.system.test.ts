@@ -1,8 +1,8 @@
 /** Tests the comparison by function: what it shows for each step, and what it keeps hidden. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { comparisonTable } from '@weekend/class-grader/comparison-table';
-import { type Comparison, compareFunctions } from '@weekend/workshop/comparison';
+import { comparisonTable } from '@weekend/class-grader/report/comparison-table';
+import { type Comparison, compareFunctions } from '@weekend/workshop/comparison/compare';
 import { reachedInGrade } from '@weekend/workshop/comparison/reached';
 import type { Grade } from '@weekend/workshop/grade';
 import { findUnwritten } from '@weekend/workshop/main-path';

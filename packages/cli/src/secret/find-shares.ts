@@ -1,6 +1,6 @@
 /** Finds shares in text as people have it: our share files, Vault's output in any format, and mails. */
 import { stripVTControlCharacters } from 'node:util';
-import { decodeUnicode } from '@weekend/workshop/decode-unicode';
+import { decodeUnicode } from '@weekend/workshop/loader/decode-unicode';
 import { headerPattern, type ParsedShare, parseShare } from './share-file.ts';
 
 const base64 = '[A-Za-z0-9+/]';

@@ -1,5 +1,5 @@
 /** Finds the lines that probably make a handler's result depend on something outside `state`, its arguments and `world`. */
-import { withoutComments } from '@weekend/workshop/tokens';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 
 const impureCall = /\b(?:new Date|Date\.now|Date\(|Math\.random|performance\.now)\b/;
 

@@ -4,7 +4,7 @@ import { registerHooks, stripTypeScriptTypes } from 'node:module';
 import { pathToFileURL } from 'node:url';
 import { makeCards } from '@weekend/lessons/cards';
 import { loadReferences, type RaftStage, type SearchedStage, why } from '@weekend/lessons/why';
-import { decodeUnicode } from '@weekend/workshop/decode-unicode';
+import { decodeUnicode } from '@weekend/workshop/loader/decode-unicode';
 import type { HarmTask } from '../isolation/events.ts';
 import type { Session } from '../isolation/session.ts';
 import { loadInstrumented } from '../lines/load-instrumented.ts';

@@ -5,7 +5,7 @@
  * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
  */
 import { walk } from '@weekend/mutation-tests/syntax';
-import { withoutComments } from '@weekend/workshop/tokens';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import {
   type ExportNamedDeclaration,
   type Node,

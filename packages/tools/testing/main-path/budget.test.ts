@@ -4,10 +4,10 @@
 import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { readPage } from '@weekend/book/pages';
 import { slug } from '@weekend/book/slug';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import { furtherHandlers, isGoingFurther } from '@weekend/workshop/main-path';
 import { builtInStages, findStage, mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
-import { withoutComments } from '@weekend/workshop/tokens';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
 import { solveMainPath } from './solve.ts';

@@ -1,9 +1,9 @@
 /** Derives the file of a student who has solved the main path, or all steps. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import { furtherHandlers } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
-import { withoutComments } from '@weekend/workshop/tokens';
 import { replaceWithStubs } from '../../src/stubs/derive.ts';
 import { removeUnused } from '../../src/stubs/file-after-step.ts';
 

@@ -1,10 +1,10 @@
 /** Keeps the learner's record in the browser. It has no rules: see `workshop/src/learner`. */
 import { checksum } from '@weekend/log-store';
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import { apply, type LearnerEvent } from '@weekend/workshop/learner/apply';
 import type { Learner, NamedStage, Work } from '@weekend/workshop/learner/record';
 import { identifyFiles, type StageFiles } from '@weekend/workshop/learner/stage-files';
 import { type LearnerView, view } from '@weekend/workshop/learner/view';
-import { withoutComments } from '@weekend/workshop/tokens';
 import type { EditorStage } from '../../app/editor/data.ts';
 import type { StageCard } from '../../server/http-types.ts';
 import { type Entries, editKey } from './edit-times.ts';

@@ -1,6 +1,7 @@
 /** Follows the imports of a stored file. The terminal's parser is too large for the site, so `started.test.ts` compares both rules. */
+
+import { withoutComments } from '@weekend/workshop/code/tokens';
 import type { Solution } from '@weekend/workshop/main-path';
-import { withoutComments } from '@weekend/workshop/tokens';
 import { join } from 'pathe';
 import type { Entries } from './edit-times.ts';
 

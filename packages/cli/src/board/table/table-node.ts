@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process';
 import { keyVariable, type NodeSettings, nodeMain, toFlags } from '@weekend/cluster/config/node-settings';
 import { environmentWithCache } from '@weekend/cluster/process/controlled-process';
 import { loaderOptions, nodeOptions } from '@weekend/cluster/process/node-options';
-import { type NodeView, toOneLine } from '@weekend/progress-board/table-seat';
+import { type NodeView, toOneLine } from '@weekend/progress-board/table/seat';
 import { root } from '@weekend/workshop/paths';
 import { startProgram } from '@weekend/workshop/programs';
 

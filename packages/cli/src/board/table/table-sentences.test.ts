@@ -1,5 +1,5 @@
 /** Tests what the terminal of a table says about waiting and about lines. */
-import type { Round } from '@weekend/progress-board/table-seat';
+import type { Round } from '@weekend/progress-board/table/seat';
 import { listedLines } from '@weekend/raft/deploy-table';
 import { expect, test } from 'vitest';
 import { describeLines, describeRole } from './table-sentences.ts';

@@ -1,6 +1,6 @@
 /** Says in the student's terminal what their node does, and whom it waits for. */
 import { t } from '@weekend/messages/t';
-import { nodeId, type Round } from '@weekend/progress-board/table-seat';
+import { nodeId, type Round } from '@weekend/progress-board/table/seat';
 import { listedLines } from '@weekend/raft/deploy-table';
 import type { NodeStatus } from './table-node.ts';
 

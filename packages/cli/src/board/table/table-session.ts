@@ -3,7 +3,7 @@ import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import type { Membership } from '@weekend/progress-board/member';
-import { nodeId, type Round, type SeatEvent, TableSeat, toOneLine } from '@weekend/progress-board/table-seat';
+import { nodeId, type Round, type SeatEvent, TableSeat, toOneLine } from '@weekend/progress-board/table/seat';
 import { print } from '@weekend/workshop/terminal/output';
 import { colorize, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
 import { chooseTableFiles, type TableFile } from './entry-check.ts';

@@ -7,7 +7,7 @@ import { realpathSync } from 'node:fs';
 import { isBuiltin, type RegisterHooksOptions } from 'node:module';
 import { dirname, extname, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { completeSpecifier, loadStudentFile, moduleFormats } from '@weekend/workshop/load-student-file';
+import { completeSpecifier, loadStudentFile, moduleFormats } from '@weekend/workshop/loader/load-student-file';
 import { displayPath, root } from '@weekend/workshop/paths';
 import { problemText, RestrictionError } from '../problem-text.ts';
 
