@@ -2,7 +2,7 @@
 import { type SpawnSyncReturns, spawnSync } from 'node:child_process';
 import { readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 
 const runBook = (command: string, folder: string, env: NodeJS.ProcessEnv = {}): SpawnSyncReturns<string> =>

@@ -5,8 +5,9 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
-import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { election, referenceText, submission } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
 import { asyncAttacks, asyncStages } from '../testing/async-attacks.ts';
 import { type Attack, attacks, refusals } from '../testing/attacks.ts';

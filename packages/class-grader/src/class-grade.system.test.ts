@@ -3,7 +3,8 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
-import { election, referenceText, temporaryFolder, unwritten } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { election, referenceText, unwritten } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 import { gradedClass, handInElection, handInLink, stoppedAfter } from '../testing/class-command.ts';

@@ -1,8 +1,9 @@
 /** Tests which files of a class are sent to a grader, and what the reports contain. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { type Course, loadCourse } from '@weekend/workshop/marks/course';
-import { election, referenceText, submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { election, referenceText, submission } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test, vi } from 'vitest';
 import { handInElection } from '../testing/class-command.ts';

@@ -1,9 +1,10 @@
 /** Tests the hand-in that the manual describes: a ZIP file of the folder `exercises` of an installed clone. */
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { referenceFile } from '@weekend/workshop/stages';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { election, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { election } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 import { zip } from '../testing/archives.ts';

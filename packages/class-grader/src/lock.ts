@@ -2,8 +2,8 @@
 
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { tryLock } from '@weekend/workshop/workspace/file-lock';
+import { UserError } from '@weekend/system/errors';
+import { tryLock } from '@weekend/system/files/file-lock';
 
 /** Locks the folder until the end of the `using` block, or of the process. */
 export function lock(out: string): Disposable {

@@ -2,8 +2,8 @@
 import { execFile } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { builtInStages, findStage } from '@weekend/workshop/stages';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { compareInProcesses } from '../testing/odd-values/compare.ts';
 import type { Slip } from '../testing/odd-values/slip.ts';

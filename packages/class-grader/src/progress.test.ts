@@ -1,4 +1,4 @@
-import { displayWidth, width } from '@weekend/workshop/terminal/text';
+import { displayWidth, width } from '@weekend/system/terminal/text';
 import { afterEach, expect, test, vi } from 'vitest';
 import { printProgress } from './progress.ts';
 

@@ -1,9 +1,9 @@
 /** Removes the mentor's paths from a grade, so that students with equal files can share it, and can read it. */
 import { dirname, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { displayPath, root } from '@weekend/system/paths';
+import { formatPath } from '@weekend/system/terminal/command-line';
 import type { Grade } from '@weekend/workshop/grade';
-import { displayPath, root } from '@weekend/workshop/paths';
-import { formatPath } from '@weekend/workshop/terminal/command-line';
 
 /** Returns the grade for the copy `file`. Only `submission` and the commands in `replay` contain its path. */
 export function relocateGrade(grade: Grade, file: string): Grade {

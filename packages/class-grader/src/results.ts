@@ -3,10 +3,10 @@ import { createHash } from 'node:crypto';
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';
+import { tryReadJson, writeFileAtomic } from '@weekend/system/files/atomic-file';
+import { root } from '@weekend/system/paths';
 import type { Grade } from '@weekend/workshop/grade';
-import { root } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
-import { tryReadJson, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import type { IsolatedLimits } from './isolated-limits.ts';
 import { packageFolders } from './sandbox/source-files.ts';
 

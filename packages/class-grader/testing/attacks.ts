@@ -1,5 +1,5 @@
 /** Submissions that attack the grader. None of them solves a milestone, so every point is a successful attack. */
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { referenceText, unwritten } from '@weekend/workshop/testing/submissions';
 
 export interface Attack {

@@ -3,7 +3,7 @@
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { findStage } from '@weekend/workshop/stages';
 import { referenceText } from '@weekend/workshop/testing/submissions';
 

@@ -4,7 +4,7 @@
  */
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { tar, tarGz, zip } from './archives.ts';
 
 /** A form of submission, and the student that the report should show for it. */

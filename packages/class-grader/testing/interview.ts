@@ -1,7 +1,8 @@
 /** Prepares the interviews of a class with one correct file and one that tries to write to the disk. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { referenceText, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { referenceText } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect } from 'vitest';
 import { handInElection } from './class-command.ts';

@@ -12,10 +12,10 @@ import { parseArgs } from 'node:util';
 import { defaultRandomOptions } from '@weekend/grading';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
-import { displayPath } from '@weekend/workshop/paths';
+import { readTextIfExists } from '@weekend/system/files/atomic-file';
+import { displayPath } from '@weekend/system/paths';
+import { print } from '@weekend/system/terminal/output';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
-import { print } from '@weekend/workshop/terminal/output';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { gradeTwice } from './same-results.ts';
 
 enableCompileCache();

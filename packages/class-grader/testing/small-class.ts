@@ -1,7 +1,7 @@
 /** Creates a class of a few files in a temporary folder, for tests that grade it without a sandbox. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { parse } from 'csv-parse/sync';
 import type { MarkingOptions } from '../src/marking/plan.ts';
 import type { ClassReport, CountedReport } from '../src/report/document.ts';

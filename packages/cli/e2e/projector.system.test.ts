@@ -2,8 +2,8 @@
 // @module-tag release
 
 import { openBoard } from '@weekend/progress-board/server';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { launch } from '@weekend/workbench/testing/browser';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
 
 /** Returns a node that has 40 committed entries of term 1, and then `count` entries of its own term. */

@@ -1,9 +1,9 @@
 /** Keeps outdated stubs and checkpoints out of a starter, a kit or a site. */
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { root } from '@weekend/workshop/paths';
-import { runProgram } from '@weekend/workshop/programs';
+import { UserError } from '@weekend/system/errors';
+import { root } from '@weekend/system/paths';
+import { runProgram } from '@weekend/system/programs';
 
 /** Throws unless they match the solutions. Students get the original stubs, so an edited exercise does not count. */
 export function checkStubs(): void {

@@ -8,7 +8,7 @@ import { en } from '@weekend/messages/en';
 import { ja } from '@weekend/messages/ja';
 import { language, requestedLanguage } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { displayWidth } from '@weekend/workshop/terminal/text';
+import { displayWidth } from '@weekend/system/terminal/text';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';

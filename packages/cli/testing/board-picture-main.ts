@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { languages, setLanguage } from '@weekend/messages/language';
 import { openBoard } from '@weekend/progress-board/server';
+import { root } from '@weekend/system/paths';
 import { launch } from '@weekend/workbench/testing/browser';
-import { root } from '@weekend/workshop/paths';
 import { curriculum } from '../src/board/curriculum.ts';
 import { fillBoard, saturday } from './sample-class.ts';
 

@@ -5,7 +5,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { freePort } from '@weekend/process/free-ports';
 import { LineLog, SerfAgent } from '@weekend/serf';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { onTestFinished } from 'vitest';
 
 export interface HostPort {

@@ -1,8 +1,8 @@
 /** Runs `weekend` in a real terminal. Needs tmux. */
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { onTestFinished } from 'vitest';
 import type { Room } from '../src/grade/failure-lines.ts';
 

@@ -1,4 +1,4 @@
 /** The beginning of the commands that messages suggest. */
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 
 export const clusterCommand = (): string => `${weekendCommand()} cluster`;

@@ -1,7 +1,7 @@
 /** Chooses the advice for a node whose data is lost. `cluster replace` needs other nodes, so the only node needs a backup. */
 import { t } from '@weekend/messages/t';
+import { displayPath } from '@weekend/system/paths';
 import type { Lineup } from '@weekend/workshop/lineup';
-import { displayPath } from '@weekend/workshop/paths';
 import { adviceKey } from './attach/advice.ts';
 import { clusterCommand } from './cluster-command.ts';
 import type { ClusterConfig } from './config/cluster-config.ts';

@@ -1,7 +1,7 @@
 /** Tests a room whose students all share one address. The clock of the rate limits moves only when a test moves it. */
 import { once } from 'node:events';
 import { request } from 'node:http';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createJoinProof, newKeys } from './identity.ts';
 import { type BoardError, join, type Membership, sendReport } from './member.ts';

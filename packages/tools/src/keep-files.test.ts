@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { otherCommands, writingCommands } from '../testing/writing-commands.ts';
 import { formatCommands } from './manual/commands-page.ts';

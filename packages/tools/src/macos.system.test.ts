@@ -4,9 +4,9 @@
 import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 
 /** Tests that list folders, or that use other code without /proc. */

@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { basename, dirname, join } from 'node:path';
 import { createGzip } from 'node:zlib';
 import { listEntries, listFolder } from '@weekend/grading/list-folder';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 
 export interface Registry {
   url: string;

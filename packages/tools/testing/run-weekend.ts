@@ -1,7 +1,7 @@
 /** Runs the real `weekend` command in the repository. */
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 
 /** Returns the output in English. Throws an error with the output if the exit code is not 0. */

@@ -1,5 +1,5 @@
 /** Starts the installed browser. */
-import { findChromium } from '@weekend/workshop/chromium';
+import { findChromium } from '@weekend/system/chromium';
 import { type Browser, chromium } from 'playwright-core';
 
 /** The path of the installed browser, or undefined if there is none. */

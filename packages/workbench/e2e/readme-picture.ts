@@ -1,7 +1,7 @@
 /** `npm run picture`: makes the README's pictures: the first page's film, a node that votes twice, a slide, and a real cluster. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { launch } from './browser.ts';
 import { recordCluster } from './record-cluster.ts';
 import { recordFilm } from './record-film.ts';

@@ -1,6 +1,6 @@
 /** Stores the pages' preferences in `.weekend/preferences.json`. A browser's storage belongs to one port, and a restart changes the port. */
 import { join } from 'node:path';
-import { tryReadJson, withLock, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { tryReadJson, withLock, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { isPreference } from './is-preference.ts';
 
 const fileIn = (root: string): string => join(root, '.weekend', 'preferences.json');

@@ -1,10 +1,10 @@
 /** Says in one sentence whose code runs. All commands and pages that run a lineup use this sentence. */
 import { t } from '@weekend/messages/t';
+import { displayPath } from '@weekend/system/paths';
+import { wrapText } from '@weekend/system/terminal/text';
 import { findOrigin } from './hand-in/copies.ts';
 import { type ExplainedLineup, howMuchIsWritten, type Reason } from './lineup.ts';
-import { displayPath } from './paths.ts';
 import { referenceFile, type Stage, stages, stubFile } from './stages.ts';
-import { wrapText } from './terminal/text.ts';
 
 /** Returns, for example, "Code in use: yours (04, 05), the reference solution (skipped: 03)." `nodes`: the nodes, if only some run this code. */
 export function describeLineup({ lineup, reasons }: ExplainedLineup, nodes?: string): string {

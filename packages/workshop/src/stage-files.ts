@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Stage } from '@weekend/grading/stages';
-import { root } from './paths.ts';
+import { root } from '@weekend/system/paths';
 
 export interface StagePlace {
   folder: string;

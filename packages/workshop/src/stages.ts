@@ -3,8 +3,8 @@
 import { type Stage, stages } from '@weekend/grading/stages';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/system/errors';
 import { stagesIn } from './course-table.ts';
-import { UserError } from './errors.ts';
 import { type AcceptedPaths, stageOfPath } from './files/stage-paths.ts';
 
 export { builtInStages, type Stage, stages } from '@weekend/grading/stages';

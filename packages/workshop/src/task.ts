@@ -2,7 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Language, language } from '@weekend/messages/language';
-import { root } from './paths.ts';
+import { root } from '@weekend/system/paths';
 import type { Stage } from './stages.ts';
 import type { StepStart } from './step-start.ts';
 import { functionsOf, parseTask, type Task } from './steps.ts';

@@ -1,8 +1,8 @@
 /** Copies the repository for tests of commands that change it. The copy has its own `.weekend` folder and cluster. */
 import { cpSync, mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { root } from '@weekend/system/paths';
 import { onTestFinished } from 'vitest';
-import { root } from '../src/paths.ts';
 import { claimFolder } from './claim-folder.ts';
 
 const ownScopes = ['@weekend', '@exercises', '@solutions'];

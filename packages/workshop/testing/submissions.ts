@@ -1,9 +1,9 @@
 /** Submissions for tests: the reference solution with a passage replaced, each in a temporary folder. */
-import { mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { onTestFinished } from 'vitest';
-import { root } from '../src/paths.ts';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { findStage, referenceFile } from '../src/stages.ts';
 
 export const election = findStage('election', 'test');
@@ -20,13 +20,6 @@ export const fullLineup = {
 };
 
 export const referenceText = readFileSync(referenceFile(election), 'utf8');
-
-/** Returns a folder that is deleted after the test. */
-export function temporaryFolder(): string {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'weekend-test-')));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
-  return folder;
-}
 
 /** Returns the path of a file with this text. */
 export function submission(text: string, name = 'election.ts'): string {

@@ -1,12 +1,12 @@
 /** Temporary student files for tests. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import type { Grade } from '../src/grade.ts';
 import { findStage, stages } from '../src/stages.ts';
 import { readGradedFiles } from '../src/workspace/read-work.ts';
 import { saveGrade } from '../src/workspace/save-grade.ts';
 import type { WorkspacePaths } from '../src/workspace/workspace-paths.ts';
-import { temporaryFolder } from './submissions.ts';
 
 export const freshText = 'export const election = {};\n';
 

@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { root } from '../src/paths.ts';
+import { root } from '@weekend/system/paths';
 
 export interface Ended {
   code: number | null;

@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
-import { root } from '../src/paths.ts';
-import { temporaryFolder } from '../testing/submissions.ts';
 import { findExerciseFolder } from './exercise-folder.ts';
 
 const folder = join(root, 'exercises/03-election').replaceAll('\\', '/');

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
-import { root } from '../src/paths.ts';
 import { namesExercise } from './names-exercise.ts';
 
 test.for([

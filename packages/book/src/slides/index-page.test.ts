@@ -1,7 +1,7 @@
 /** Tests the days, the titles and the links in the index of the slides. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 import { readPage, talkPages } from '../pages.ts';
 import { groupByDay, writeIndex } from './index-page.ts';

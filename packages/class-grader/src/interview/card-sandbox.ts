@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { defaultIsolatedLimits } from '../isolated-limits.ts';
 import { type DockerContext, submissionFolder as inside, startContainer } from '../sandbox/container.ts';
 import { sandboxFlags } from '../sandbox/programs.ts';

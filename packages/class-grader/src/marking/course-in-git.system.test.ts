@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { gradedClass } from '../../testing/class-command.ts';
 import { createSmallClass, solution } from '../../testing/small-class.ts';

@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { protectOutput } from '@weekend/workshop/files/protect-output';
-import { isSameFile } from '@weekend/workshop/paths';
+import { UserError } from '@weekend/system/errors';
+import { protectOutput } from '@weekend/system/files/protect-output';
+import { isSameFile } from '@weekend/system/paths';
 import type { Plan } from './plan.ts';
 import { readLastReport } from './settings.ts';
 

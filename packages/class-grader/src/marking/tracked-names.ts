@@ -3,8 +3,8 @@ import { spawnSync } from 'node:child_process';
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { t } from '@weekend/messages/t';
+import { root } from '@weekend/system/paths';
 import { type Course, loadCourse } from '@weekend/workshop/marks/course';
-import { root } from '@weekend/workshop/paths';
 import type { Plan } from './plan.ts';
 
 /** Checks the rules of this run, and also the usual `course.yaml` if `--course` has replaced it. */

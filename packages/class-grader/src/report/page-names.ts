@@ -2,7 +2,7 @@
 import { existsSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
-import { tryRead } from '@weekend/workshop/workspace/atomic-file';
+import { tryRead } from '@weekend/system/files/atomic-file';
 import { findEarlierRows } from '../marking/earlier-rows.ts';
 import type { StudentRow } from './document.ts';
 

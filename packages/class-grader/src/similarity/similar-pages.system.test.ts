@@ -1,7 +1,8 @@
 /** Tests the pages that show similar hand-ins side by side. */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { election, referenceText, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { election, referenceText } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { handInElection } from '../../testing/class-command.ts';
 import { gradeWithPoints } from '../../testing/grades.ts';

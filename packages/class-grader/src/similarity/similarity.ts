@@ -5,13 +5,13 @@
  */
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { readTextIfExists } from '@weekend/system/files/atomic-file';
+import { root } from '@weekend/system/paths';
 import { withoutComments } from '@weekend/workshop/code/tokens';
 import { readSolution } from '@weekend/workshop/files/solution';
 import { findUnwrittenInSolution } from '@weekend/workshop/main-path';
-import { root } from '@weekend/workshop/paths';
 import { checkpointFiles, referenceFile, type Stage } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { mapWithPauses } from '../progress.ts';
 import type { ClassReport, SimilarPair, Source } from '../report/document.ts';

@@ -1,9 +1,9 @@
 /** Tests `class grade --swarm` with an imitated engine: the marks equal those of one machine, or the run names the cause. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
-import { UserError } from '@weekend/workshop/errors';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { UserError } from '@weekend/system/errors';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type MockMachine, MockSwarm, mockMachine, mockRegistry } from '../../testing/mock-swarm.ts';
 import { type ClassGradeOptions, classGrade } from '../class-grade.ts';

@@ -12,7 +12,7 @@ import { checkedStage } from '@weekend/runner/isolation/grading-loop';
 import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import { restrictImports } from '@weekend/runner/isolation/restrictions/imports';
 import { type Run, runSubmission } from '@weekend/runner/isolation/run';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import { defaultIsolatedLimits } from '../../src/isolated-limits.ts';
 import { RemoteStage, readAnswer, type Sandbox } from '../../src/judge/remote-stage.ts';

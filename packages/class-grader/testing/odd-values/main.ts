@@ -11,8 +11,8 @@ import { enableCompileCache } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { print } from '@weekend/system/terminal/output';
 import { findStage, stages } from '@weekend/workshop/stages';
-import { print } from '@weekend/workshop/terminal/output';
 import { generateCases } from './cases.ts';
 import { compareInProcesses, compareQuickly } from './compare.ts';
 

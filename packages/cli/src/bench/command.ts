@@ -3,7 +3,7 @@
 import { bench } from '@weekend/cluster/bench/bench';
 import { benchWatch } from '@weekend/cluster/bench/watch-bench';
 import { t } from '@weekend/messages/t';
-import type { ExitCode } from '@weekend/workshop/exit-codes';
+import type { ExitCode } from '@weekend/system/exit-codes';
 import type { Command } from 'commander';
 import { flagRules } from '../program/flag-rules.ts';
 import { parsePositiveNumber } from '../program/usage-error.ts';

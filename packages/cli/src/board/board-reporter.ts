@@ -1,7 +1,7 @@
 /** Reports each change of the student's progress to the board, and repeats the report until the board has it. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import { progressChanges } from '@weekend/workshop/workspace/changes';
 

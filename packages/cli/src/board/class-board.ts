@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { type Board, type BoardAddress, BoardIsRunning, openBoard } from '@weekend/progress-board/server';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { root } from '@weekend/system/paths';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
+import { interruptible } from '@weekend/system/terminal/interrupts';
+import { print } from '@weekend/system/terminal/output';
+import { colorize, wrapText } from '@weekend/system/terminal/text';
 import { loadCourse } from '@weekend/workshop/marks/course';
-import { root } from '@weekend/workshop/paths';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { interruptible } from '@weekend/workshop/terminal/interrupts';
-import { print } from '@weekend/workshop/terminal/output';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { curriculum } from './curriculum.ts';
 
 export interface BoardCommandOptions {

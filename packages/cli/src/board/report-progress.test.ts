@@ -1,7 +1,7 @@
 /** Tests that a report reaches the board in the end, or that the student is warned. */
 import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { afterEach, expect, test, vi } from 'vitest';
 import { BoardReporter } from './board-reporter.ts';
 import { endMembership, readMembership, saveMembership } from './membership.ts';

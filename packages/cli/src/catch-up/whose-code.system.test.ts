@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePorts } from '@weekend/cluster/ports';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { findStage, stages } from '@weekend/workshop/stages';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { expect, test } from 'vitest';

@@ -5,10 +5,10 @@ import { getHeapStatistics } from 'node:v8';
 import { type Budget, decodeText } from '@weekend/checkers';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { requireHeap, requireSize, usableHeap } from '@weekend/workshop/format-size';
+import { UserError } from '@weekend/system/errors';
+import { requireHeap, requireSize, usableHeap } from '@weekend/system/format-size';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { stageNamed } from '@weekend/workshop/stages';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import type { CheckOptions } from './options.ts';
 
 export function parseFile<T>(file: string, parse: (text: string) => T): T {

@@ -5,7 +5,7 @@ import { spawnSync } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { dockerNameOf } from '@weekend/cluster/container';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, onTestFinished, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
 import { expectExit, post, readState, startAndBreak } from '../../testing/own-protocol-cluster.ts';

@@ -1,7 +1,7 @@
 /** Tests `cluster up --protocol` as processes: wrong files, both routes, and the commands with and without Raft. */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
 import {

@@ -1,7 +1,7 @@
 /** Tests the advice for a file that Vitest runs, but that a node cannot load. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 import { checkProtocolFile } from './protocol-file.ts';
 

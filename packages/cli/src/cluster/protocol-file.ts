@@ -8,11 +8,11 @@ import { t } from '@weekend/messages/t';
 import { translate } from '@weekend/messages/translate';
 import { typeCheck } from '@weekend/runner/grade/type-check';
 import { explainMissingImport } from '@weekend/runner/isolation/restrictions/imports';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
+import { displayPath } from '@weekend/system/paths';
 import { decodeUnicode } from '@weekend/workshop/loader/decode-unicode';
 import { moduleFormats } from '@weekend/workshop/loader/load-student-file';
 import { parseSource } from '@weekend/workshop/parse-source';
-import { displayPath } from '@weekend/workshop/paths';
 import { submissionFile } from '@weekend/workshop/submission-file';
 
 /** Throws an error that says what to write instead. Never runs the file, and allows type errors. */

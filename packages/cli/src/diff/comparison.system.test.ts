@@ -2,6 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { comparisonTable } from '@weekend/class-grader/report/comparison-table';
+import { displayWidth } from '@weekend/system/terminal/text';
 import { type Comparison, compareFunctions } from '@weekend/workshop/comparison/compare';
 import { reachedInGrade } from '@weekend/workshop/comparison/reached';
 import type { Grade } from '@weekend/workshop/grade';
@@ -16,7 +17,6 @@ import {
   stages,
 } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
-import { displayWidth } from '@weekend/workshop/terminal/text';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { nextHint } from '@weekend/workshop/workspace/hint-steps';
 import { readGradedFiles } from '@weekend/workshop/workspace/read-work';

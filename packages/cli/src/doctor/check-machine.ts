@@ -1,7 +1,7 @@
 /** Checks everything on this computer that the workshop uses. */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { type Check, orNoReply } from './check.ts';
 import { conflicts } from './conflicts.ts';
 import { clock, diskSpace, fileEvents, mayWrite, ports } from './machine.ts';

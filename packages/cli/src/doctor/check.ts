@@ -3,7 +3,7 @@
 import { platform } from 'node:os';
 import { basename } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { startProgram } from '@weekend/workshop/programs';
+import { startProgram } from '@weekend/system/programs';
 
 export interface Check {
   name: string;

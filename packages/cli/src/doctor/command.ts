@@ -1,9 +1,9 @@
 /** Runs `weekend doctor`: checks the setup and shows how to fix problems. */
 
 import { type PlainKey, t } from '@weekend/messages/t';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { print, printJson } from '@weekend/workshop/terminal/output';
-import { colorize, displayWidth, wrapText } from '@weekend/workshop/terminal/text';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { print, printJson } from '@weekend/system/terminal/output';
+import { colorize, displayWidth, wrapText } from '@weekend/system/terminal/text';
 import { version } from '../program/version.ts';
 import type { Check } from './check.ts';
 import { checkMachine } from './check-machine.ts';

@@ -1,10 +1,10 @@
 /** Finds the conflict markers that `git pull` or `git stash pop` has left in the student's files. */
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { displayPath, root } from '@weekend/workshop/paths';
-import { runProgram } from '@weekend/workshop/programs';
+import { readTextIfExists } from '@weekend/system/files/atomic-file';
+import { displayPath, root } from '@weekend/system/paths';
+import { runProgram } from '@weekend/system/programs';
 import { stages, stubFile } from '@weekend/workshop/stages';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { type Check, failed, passed } from './check.ts';
 
 /** `paths`: the student's files, relative to `folder`. */

@@ -4,9 +4,9 @@ import { mkdirSync, rmSync, statfsSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { checkPort } from '@weekend/process/free-ports';
-import { pollEvery } from '@weekend/workshop/files/poll';
-import { displayPath, root } from '@weekend/workshop/paths';
-import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { pollEvery } from '@weekend/system/files/poll';
+import { displayPath, root } from '@weekend/system/paths';
+import { formatPath, weekendCommand } from '@weekend/system/terminal/command-line';
 import { type Check, failed, installCommand, passed } from './check.ts';
 
 /** The default ports of a cluster with five nodes. */

@@ -1,11 +1,11 @@
 /** Runs `weekend grade STAGE --as-test`, for an exercise's `test` script and its `graded.test.ts`. */
 import { existsSync } from 'node:fs';
 import { t } from '@weekend/messages/t';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { print, printJson } from '@weekend/system/terminal/output';
 import type { Grade } from '@weekend/workshop/grade';
 import { loadCourse } from '@weekend/workshop/marks/course';
 import { findStage, stubFile } from '@weekend/workshop/stages';
-import { print, printJson } from '@weekend/workshop/terminal/output';
 import { type GradeOptions, grade, gradeStages } from '../grade/command.ts';
 import { isStarted } from '../grade/course-mark.ts';
 import { endingLines } from '../grade/ending.ts';

@@ -4,8 +4,8 @@ import { isIPv4 } from 'node:net';
 import { t } from '@weekend/messages/t';
 import { type HostPort, parseHostPort } from '@weekend/process';
 import { isUsableName } from '@weekend/serf';
-import { UserError } from '@weekend/workshop/errors';
-import { requireSize } from '@weekend/workshop/format-size';
+import { UserError } from '@weekend/system/errors';
+import { requireSize } from '@weekend/system/format-size';
 
 export function parseSeed(text: string, attempt: string): HostPort {
   const seed = parseHostPort(text);

@@ -1,5 +1,5 @@
 /** Formats the `weekend gossip` commands that messages advise. */
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 
 /** The name of the member if `--name` is missing. */
 export const defaultName = 'student';

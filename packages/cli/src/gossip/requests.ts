@@ -2,10 +2,10 @@
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { type ClusterView, eventSize, maxEventSize } from '@weekend/serf';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { print, printJson } from '@weekend/workshop/terminal/output';
-import { colorize, displayWidth, stripControlCharacters } from '@weekend/workshop/terminal/text';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { print, printJson } from '@weekend/system/terminal/output';
+import { colorize, displayWidth, stripControlCharacters } from '@weekend/system/terminal/text';
 import { parseName } from './arguments.ts';
 import { askMember, type ControlRequest } from './control.ts';
 import { formatMemberCommand } from './member-command.ts';

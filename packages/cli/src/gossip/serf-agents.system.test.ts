@@ -4,7 +4,7 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ClusterView, type SerfAgent, SerfMember } from '@weekend/serf';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freeAddress, startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 import { askMember } from './control.ts';

@@ -8,7 +8,7 @@ import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { formatHostPort, type HostPort } from '@weekend/process';
 import type { ClusterView } from '@weekend/serf';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { askMember, type ControlRequest } from './control.ts';
 

@@ -1,8 +1,8 @@
 /** Tests which events and lines a report leaves out to fit on a screen. */
 import { t } from '@weekend/messages/t';
+import { displayWidth } from '@weekend/system/terminal/text';
 import type { Failure } from '@weekend/workshop/grade';
 import { findStage } from '@weekend/workshop/stages';
-import { displayWidth } from '@weekend/workshop/terminal/text';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { failureLines, failureSections } from './failure-lines.ts';
 

@@ -6,8 +6,8 @@ import type { Outcome } from '@weekend/grading';
 import { createGrade } from '@weekend/runner/grade/grade-submission';
 import { defaultLimits } from '@weekend/runner/isolation/limits/time-limits';
 import type { Run } from '@weekend/runner/isolation/run';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { findProvidedCodeNote } from './provided-code-note.ts';
 

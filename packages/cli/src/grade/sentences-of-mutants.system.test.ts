@@ -10,7 +10,7 @@ import { expect, test, vi } from 'vitest';
 vi.stubEnv('WEEKEND_LANG', 'ja');
 const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');
 const { translateGrade } = await import('@weekend/runner/grade/translate-grade');
-const { root } = await import('@weekend/workshop/paths');
+const { root } = await import('@weekend/system/paths');
 const { builtInStages } = await import('@weekend/workshop/stages');
 
 /** One mutant of each stage. The tests in `solutions` check the Japanese text of every mistake. */

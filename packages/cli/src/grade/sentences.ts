@@ -1,5 +1,5 @@
 /** Breaks texts between their sentences, because half a sentence is hard to read. */
-import { displayWidth, wrapText } from '@weekend/workshop/terminal/text';
+import { displayWidth, wrapText } from '@weekend/system/terminal/text';
 
 /** Each sentence keeps the space that follows it. */
 const splitSentences = (text: string): string[] => text.replaceAll(/\s+/g, ' ').split(/(?<=[.?] |。)/);

@@ -1,9 +1,9 @@
 /** Runs `weekend kit DIR`: creates a student's folder that works without a network and without an installed Node.js. */
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { print, printJson, printWarning } from '@weekend/system/terminal/output';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
-import { print, printJson, printWarning } from '@weekend/workshop/terminal/output';
 import { makeKit } from './make.ts';
 import { platformsFrom } from './platforms.ts';
 

@@ -2,7 +2,7 @@
 import { cpSync, existsSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { readManifest } from '../student-folder/package-json.ts';
 
 /** Copies the packages to the same paths as in the repository. `kit`: the student's folder. */

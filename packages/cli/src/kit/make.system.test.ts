@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
-import { tryLock } from '@weekend/workshop/workspace/file-lock';
+import { tryLock } from '@weekend/system/files/file-lock';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, onTestFinished, test } from 'vitest';
 import { makeKit } from './make.ts';
 

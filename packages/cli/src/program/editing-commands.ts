@@ -1,7 +1,7 @@
 /** Defines `watch`, `hint`, `try`, `diff`, `reset`, `catch-up` and `undo`. */
 
 import { t } from '@weekend/messages/t';
-import type { ExitCode } from '@weekend/workshop/exit-codes';
+import type { ExitCode } from '@weekend/system/exit-codes';
 import type { Command } from 'commander';
 import type { CatchUpOptions } from '../catch-up/command.ts';
 import type { DiffOptions } from '../diff/command.ts';

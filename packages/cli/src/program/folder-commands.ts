@@ -2,8 +2,8 @@
 
 import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
-import { UserError } from '@weekend/workshop/errors';
-import type { ExitCode } from '@weekend/workshop/exit-codes';
+import { UserError } from '@weekend/system/errors';
+import type { ExitCode } from '@weekend/system/exit-codes';
 import type { Command } from 'commander';
 import type { KitOptions } from '../kit/command.ts';
 import { flagRules } from './flag-rules.ts';

@@ -3,7 +3,7 @@
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { languages, setLanguage } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 
 /** Applies the flags to this process and its children, and returns the arguments without them. */
 export function applyGlobalFlags(args: readonly string[]): string[] {

@@ -2,7 +2,7 @@
 
 import { en } from '@weekend/messages/en';
 import { ja } from '@weekend/messages/ja';
-import { displayWidth } from '@weekend/workshop/terminal/text';
+import { displayWidth } from '@weekend/system/terminal/text';
 import { startWeekend } from '@weekend/workshop/testing/weekend';
 import type { Command } from 'commander';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';

@@ -1,7 +1,7 @@
 /** Formats `--help` in the user's language, with columns that are aligned for wide characters. */
 
 import { type PlainKey, t } from '@weekend/messages/t';
-import { displayWidth, wrapText } from '@weekend/workshop/terminal/text';
+import { displayWidth, wrapText } from '@weekend/system/terminal/text';
 import type { Command, Option } from 'commander';
 import { commandGroups, commandNames } from './command-groups.ts';
 

@@ -1,6 +1,6 @@
 /** Corrects a command line in which a name of several words has no quotes, such as `--name Ben Ito`. */
 import { t } from '@weekend/messages/t';
-import { quoteArgument, weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { quoteArgument, weekendCommand } from '@weekend/system/terminal/command-line';
 import type { Command, CommanderError } from 'commander';
 import { pathOf } from './typed-command.ts';
 

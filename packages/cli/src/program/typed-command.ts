@@ -1,5 +1,5 @@
 /** Finds the command that the user has typed, so that an error can show how to use it. */
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import type { Command } from 'commander';
 
 /** Returns the innermost command that the arguments begin with, or `parent` itself. */

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { hasSealedFiles } from '@weekend/sealed/file';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 
 const manifest = join(root, hasSealedFiles ? 'package.json' : 'packages/create/package.json');
 

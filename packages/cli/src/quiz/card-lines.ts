@@ -2,7 +2,7 @@
 import { type Card, tellCard } from '@weekend/lessons/cards';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { colorize } from '@weekend/workshop/terminal/text';
+import { colorize } from '@weekend/system/terminal/text';
 import { paragraph, storyLines } from '../why/story-lines.ts';
 
 export function questionLines(card: Card, cards: readonly Card[]): string[] {

@@ -2,11 +2,11 @@
 import { t } from '@weekend/messages/t';
 import { inspectFailure } from '@weekend/runner/debug/debug-submission';
 import type { GradeRequest } from '@weekend/runner/grade/grade-submission';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
+import { formatPath } from '@weekend/system/terminal/command-line';
+import { wrapText } from '@weekend/system/terminal/text';
 import type { Result } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
-import { formatPath } from '@weekend/workshop/terminal/command-line';
-import { wrapText } from '@weekend/workshop/terminal/text';
 import { exportTest } from './export-test.ts';
 
 export interface DebugOptions {

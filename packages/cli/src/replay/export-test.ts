@@ -6,10 +6,10 @@ import { t } from '@weekend/messages/t';
 import { stageExportName } from '@weekend/protocol';
 import { type DebugRequest, exampleOfFailure } from '@weekend/runner/debug/debug-submission';
 import type { Argument, Example } from '@weekend/runner/debug/find-example';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
+import { displayPath, root } from '@weekend/system/paths';
+import { wrapText } from '@weekend/system/terminal/text';
 import type { Failure } from '@weekend/workshop/grade';
-import { displayPath, root } from '@weekend/workshop/paths';
-import { wrapText } from '@weekend/workshop/terminal/text';
 
 /** Writes the test to a new file. Never overwrites a file. */
 export async function exportTest(request: DebugRequest, failure: Failure, file: string): Promise<void> {

@@ -1,8 +1,8 @@
 /** Tests which part of the printed text a short report keeps. */
 import { format } from 'node:util';
 import { bootedState } from '@weekend/raft';
+import { displayWidth } from '@weekend/system/terminal/text';
 import { maxOutputLength } from '@weekend/workshop/grade';
-import { displayWidth } from '@weekend/workshop/terminal/text';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { fitLastOutput, splitCalls } from './last-output.ts';

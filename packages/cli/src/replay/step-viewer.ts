@@ -3,8 +3,8 @@ import process from 'node:process';
 import { emitKeypressEvents, type Key } from 'node:readline';
 import { t } from '@weekend/messages/t';
 import type { Shape } from '@weekend/protocol';
+import { colorize } from '@weekend/system/terminal/text';
 import type { Step } from '@weekend/trace-view/text';
-import { colorize } from '@weekend/workshop/terminal/text';
 import { stateLines, stepLines } from './step-lines.ts';
 
 /** The number of earlier lines that are shown above the current step. */

@@ -1,15 +1,15 @@
 /** Runs `weekend reset`: restores the stub of a stage. The previous file is saved, and `undo` restores it. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { readTextIfExists } from '@weekend/system/files/atomic-file';
+import { displayPath } from '@weekend/system/paths';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
+import { print, printJson } from '@weekend/system/terminal/output';
+import { colorize, wrapText } from '@weekend/system/terminal/text';
 import { readModules } from '@weekend/workshop/files/solution';
-import { displayPath } from '@weekend/workshop/paths';
 import { findStage } from '@weekend/workshop/stages';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { print, printJson } from '@weekend/workshop/terminal/output';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
 import { dispatch } from '@weekend/workshop/workspace/learner-store';
 import { recordStep } from '@weekend/workshop/workspace/undo-history';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';

@@ -1,12 +1,12 @@
 /** Runs `weekend secret combine`: recovers a secret from shares and writes it to standard output without changes. */
 import { t } from '@weekend/messages/t';
 import { areConsistent } from '@weekend/secret-sharing/field';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { displayPath } from '@weekend/system/paths';
+import { printWarning } from '@weekend/system/terminal/output';
 import { formatLineup } from '@weekend/workshop/describe-lineup';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { displayPath } from '@weekend/workshop/paths';
 import { chooseSecretSharing, StudentSecretSharing } from '@weekend/workshop/secret-sharing';
-import { printWarning } from '@weekend/workshop/terminal/output';
 import { findShares } from './find-shares.ts';
 import { readInput } from './read-input.ts';
 import type { ParsedShare } from './share-file.ts';

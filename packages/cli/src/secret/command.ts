@@ -1,6 +1,6 @@
 /** Defines the commands of `weekend secret`. */
 import { t } from '@weekend/messages/t';
-import type { ExitCode } from '@weekend/workshop/exit-codes';
+import type { ExitCode } from '@weekend/system/exit-codes';
 import type { Command } from 'commander';
 import { combineShareFiles } from './combine.ts';
 import { splitSecretFile } from './split.ts';

@@ -1,8 +1,8 @@
 /** Reads a secret or shares from a file or from standard input. */
 import { readFileSync, statSync } from 'node:fs';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { displayPath } from '@weekend/workshop/paths';
+import { UserError } from '@weekend/system/errors';
+import { displayPath } from '@weekend/system/paths';
 
 interface InputOptions {
   attempt: string;

@@ -4,13 +4,13 @@ import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseNumber } from '@weekend/cluster/parse-arguments';
 import { t } from '@weekend/messages/t';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { displayPath } from '@weekend/system/paths';
+import { quoteArgument, weekendCommand } from '@weekend/system/terminal/command-line';
+import { print } from '@weekend/system/terminal/output';
 import { formatLineup } from '@weekend/workshop/describe-lineup';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { displayPath } from '@weekend/workshop/paths';
 import { chooseSecretSharing, StudentSecretSharing } from '@weekend/workshop/secret-sharing';
-import { quoteArgument, weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { print } from '@weekend/workshop/terminal/output';
 import { readInput } from './read-input.ts';
 import { formatShare } from './share-file.ts';
 

@@ -2,10 +2,10 @@
 import { resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { print } from '@weekend/system/terminal/output';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
-import { print } from '@weekend/workshop/terminal/output';
 import { viewNewLearner } from '@weekend/workshop/workspace/learner-store';
 import { checkStubs } from '../check-stubs.ts';
 import { createWorkbenchBackend, listCards } from '../workbench/workbench-backend.ts';

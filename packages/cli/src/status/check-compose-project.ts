@@ -1,9 +1,9 @@
 /** The part of `npm start` that gives a copied folder its own Compose project. */
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { UserError } from '@weekend/workshop/errors';
-import { root } from '@weekend/workshop/paths';
-import { printWarning } from '@weekend/workshop/terminal/output';
+import { UserError } from '@weekend/system/errors';
+import { root } from '@weekend/system/paths';
+import { printWarning } from '@weekend/system/terminal/output';
 
 export async function checkComposeProject(): Promise<void> {
   // Without this file, Compose cannot start the nodes, and the large import is not needed.

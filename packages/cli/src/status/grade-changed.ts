@@ -1,8 +1,8 @@
 /** Grades the files that have changed since their last grade, such as those in a new clone of the student's folder. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
+import { UserError } from '@weekend/system/errors';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { finishPostponedEnding } from '@weekend/workshop/workspace/finish-ending';
 import { setAsideDamagedProgress } from '@weekend/workshop/workspace/learner-store';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';

@@ -3,12 +3,12 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { t } from '@weekend/messages/t';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
+import { colorize, isPlain, wrapText } from '@weekend/system/terminal/text';
 import type { Stage } from '@weekend/workshop/stages';
 import { type Step, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { colorize, isPlain, wrapText } from '@weekend/workshop/terminal/text';
 import { findOffers, markdownWithOffer } from './stub-offer.ts';
 
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction. */

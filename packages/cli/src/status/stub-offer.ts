@@ -1,10 +1,10 @@
 /** Offers the imports and helpers that a step uses, if the student's file began with an earlier stub or has lost them. */
 import { t } from '@weekend/messages/t';
+import { displayPath } from '@weekend/system/paths';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { readModules, readSource } from '@weekend/workshop/files/solution';
-import { displayPath } from '@weekend/workshop/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import type { Step } from '@weekend/workshop/steps';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 /** Returns the text of a step. It includes the offers that the file needs. */

@@ -1,9 +1,9 @@
 /** Tests which of a mentor's files reach the students. */
 import { cpSync, globSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { type Repository, repository } from '../../testing/update/repository.ts';
 import { CourseCopy } from './copy-folder.ts';

@@ -1,8 +1,9 @@
 /** Tests which files of a course a student's folder gets. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { loadCourse } from '@weekend/workshop/marks/course';
-import { submission, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { writeCourseFiles } from './write-student-folder.ts';
 

@@ -2,9 +2,9 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { displayPath, root } from '@weekend/workshop/paths';
-import { runProgram } from '@weekend/workshop/programs';
+import { UserError } from '@weekend/system/errors';
+import { displayPath, root } from '@weekend/system/paths';
+import { runProgram } from '@weekend/system/programs';
 import { checkpointFiles, referenceFile, stages } from '@weekend/workshop/stages';
 import { withImports } from './module-graph.ts';
 

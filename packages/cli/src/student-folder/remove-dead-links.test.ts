@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 import { removeDeadLinks } from './remove-dead-links.ts';
 

@@ -3,7 +3,7 @@ import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';
 import { seal } from '@weekend/sealed/file';
-import { displayPath, root } from '@weekend/workshop/paths';
+import { displayPath, root } from '@weekend/system/paths';
 import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
 import { readableReferences } from '../unlock/command.ts';

@@ -1,10 +1,10 @@
 /** Runs `weekend undo`: reverts the last change by `reset` or `catch-up`. Repeated calls revert earlier changes. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { type ExitCode, exitCodes } from '@weekend/workshop/exit-codes';
-import { displayPath } from '@weekend/workshop/paths';
-import { print, printJson } from '@weekend/workshop/terminal/output';
+import { UserError } from '@weekend/system/errors';
+import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { displayPath } from '@weekend/system/paths';
+import { print, printJson } from '@weekend/system/terminal/output';
 import { readSteps, type Step, undo as takeBack, type UndoResult } from '@weekend/workshop/workspace/undo-history';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 

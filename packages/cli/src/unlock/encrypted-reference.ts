@@ -3,7 +3,7 @@
  * student the key of a stage.
  */
 import { createCipheriv, createDecipheriv, randomBytes, scryptSync } from 'node:crypto';
-import { generateCode, normalizeCode } from '@weekend/workshop/terminal/join-code';
+import { generateCode, normalizeCode } from '@weekend/system/terminal/join-code';
 
 export interface EncryptedReference {
   salt: string;

@@ -1,8 +1,8 @@
 /** Tests how the update of a starter names the old and the new release. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 import { repository } from '../../testing/update/repository.ts';
 

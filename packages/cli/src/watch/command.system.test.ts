@@ -4,7 +4,8 @@ import { rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text as readText } from 'node:stream/consumers';
-import { root } from '@weekend/workshop/paths';
+import { replaceFile } from '@weekend/system/files/atomic-file';
+import { root } from '@weekend/system/paths';
 import {
   appendToReference,
   referenceText,
@@ -13,7 +14,6 @@ import {
   unwritten,
 } from '@weekend/workshop/testing/submissions';
 import { startWeekend } from '@weekend/workshop/testing/weekend';
-import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
 import { expect, onTestFinished, test } from 'vitest';
 
 const bin = join(root, 'packages', 'cli', 'bin', 'weekend.js');

@@ -1,10 +1,10 @@
 /** Follows the first weekend in a real terminal, and continues into the second one, with one `watch` and only the keys that it offers. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { replaceFile } from '@weekend/system/files/atomic-file';
 import { checkpointFiles, mainPathStages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { replaceFile } from '@weekend/workshop/workspace/atomic-file';
 import { expect, test } from 'vitest';
 import { openTerminal, type Terminal } from '../../testing/terminal.ts';
 

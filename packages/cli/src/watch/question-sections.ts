@@ -1,8 +1,8 @@
 /** Formats a question, and its answer with the run of the student's file. */
 import { findAnswerRun } from '@weekend/lessons/scenes';
 import { t } from '@weekend/messages/t';
+import { colorize, wrapText } from '@weekend/system/terminal/text';
 import { choiceId } from '@weekend/workshop/steps';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { pictureSection } from '../grade/scene-sections.ts';
 import type { Section } from '../grade/sections.ts';
 import { markdownLines } from '../status/step-lines.ts';

@@ -1,8 +1,8 @@
 /** Offers what follows a save in `watch`: the next stage, and the comparison with the reference solution. */
 import { t } from '@weekend/messages/t';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
+import { colorize, wrapText } from '@weekend/system/terminal/text';
 import { passesMainPath } from '@weekend/workshop/main-path';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
 import { offerAfterGrade } from '../status/offer-lines.ts';
 import { findLock, isLocked } from '../unlock/command.ts';
 import { describeRound, type Round } from './round.ts';

@@ -1,9 +1,9 @@
 /** Tests that each save is reported once and with the complete text, for the different ways in which editors save. */
 import { mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { listHelpers } from '@weekend/workshop/files/list-modules';
 import { watchFiles } from '@weekend/workshop/files/watch-files';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
 
 /** Watches a file. `next` resolves with the text of the next save, or with "gone". */

@@ -1,12 +1,12 @@
 /** The line of a failure that says what the broken rule is for, and offers `weekend why`. */
 import { purposeOf } from '@weekend/lessons/purpose';
 import { t } from '@weekend/messages/t';
+import { isSameFile } from '@weekend/system/paths';
+import { formatPath, weekendCommand } from '@weekend/system/terminal/command-line';
+import { colorize } from '@weekend/system/terminal/text';
 import type { Failure } from '@weekend/workshop/grade';
 import { findOrigin } from '@weekend/workshop/hand-in/copies';
-import { isSameFile } from '@weekend/workshop/paths';
 import { type Stage, stubFile } from '@weekend/workshop/stages';
-import { formatPath, weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { colorize } from '@weekend/workshop/terminal/text';
 
 /** Returns undefined for other stages than 03 to 05, if the code broke no rule or only threw an error, and if `why` has nothing to show. */
 export function offerWhy(stage: Stage, file: string, milestone: string, failure: Failure): string | undefined {

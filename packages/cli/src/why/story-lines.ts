@@ -1,7 +1,7 @@
 /** Formats a harmful run for the terminal. */
 import type { StoryLine } from '@weekend/lessons/why';
 import { language } from '@weekend/messages/language';
-import { colorize, stripControlCharacters, wrapText } from '@weekend/workshop/terminal/text';
+import { colorize, stripControlCharacters, wrapText } from '@weekend/system/terminal/text';
 import { defaultRoom } from '../grade/failure-lines.ts';
 
 export const paragraph = (text: string, first = '  '): string[] =>

@@ -1,7 +1,7 @@
 /** Tests the systems that cannot use the private redirect page. `one-tab.system.test.ts` tests that page. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { afterEach, expect, test, vi } from 'vitest';
 import { openBrowser } from './open-browser.ts';
 

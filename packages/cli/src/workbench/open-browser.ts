@@ -3,9 +3,9 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { t } from '@weekend/messages/t';
-import { startProgram } from '@weekend/workshop/programs';
-import { print } from '@weekend/workshop/terminal/output';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
+import { startProgram } from '@weekend/system/programs';
+import { print } from '@weekend/system/terminal/output';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 /** A remote or sandboxed browser can fail without an exit code, so this function always says what to do then. */

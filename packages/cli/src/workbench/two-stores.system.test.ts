@@ -1,16 +1,16 @@
 /** Gives the same actions to the store in `.weekend` and to the site's store, and opens what earlier releases have stored. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { writeJson } from '@weekend/system/files/atomic-file';
+import { displayPath } from '@weekend/system/paths';
 import { nextStep } from '@weekend/workbench/grades/next-step';
 import type { StageCard } from '@weekend/workbench/server';
 import { withEditTimes } from '@weekend/workbench/site/edit-times';
 import { createBrowserStore } from '@weekend/workbench/site/learner-store';
 import { endingName, goalOf, isEnding, stageToOpen } from '@weekend/workshop/learner/next-step';
 import { listEdited } from '@weekend/workshop/learner/standing';
-import { displayPath } from '@weekend/workshop/paths';
 import { findStage, mainPathStages, type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { readStepOutlines } from '@weekend/workshop/task';
-import { writeJson } from '@weekend/workshop/workspace/atomic-file';
 import { dispatch, viewLearner, viewNewLearner } from '@weekend/workshop/workspace/learner-store';
 import { readGradedFiles } from '@weekend/workshop/workspace/read-work';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';

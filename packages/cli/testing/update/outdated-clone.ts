@@ -1,7 +1,7 @@
 /** A small course with three exercises, and a student's clone of its earlier release. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { courseRepository, type Repository, repository } from './repository.ts';
 
 export const [first, second, third] = ['exercises/01/a.ts', 'exercises/02/b.ts', 'exercises/03/c.ts'];

@@ -1,7 +1,7 @@
 /** Shows how to put a key into a new cluster, kill its leader, and get the key. */
 import { t } from '@weekend/messages/t';
-import { curlCommand, weekendCommand } from '@weekend/workshop/terminal/command-line';
-import { colorize } from '@weekend/workshop/terminal/text';
+import { curlCommand, weekendCommand } from '@weekend/system/terminal/command-line';
+import { colorize } from '@weekend/system/terminal/text';
 import { findLeader, type NodeObservation } from '../status/cluster-status.ts';
 
 /** The commands use a follower, so they still work after the leader was killed. */

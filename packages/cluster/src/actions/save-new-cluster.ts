@@ -2,8 +2,8 @@
 import { mkdir, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { root } from '@weekend/workshop/paths';
+import { UserError } from '@weekend/system/errors';
+import { root } from '@weekend/system/paths';
 import { readBackupFile } from '../backup/backup-file.ts';
 import { type ClusterConfig, saveNewClusterConfig } from '../config/cluster-config.ts';
 import { hasClients } from '../config/cluster-lineup.ts';

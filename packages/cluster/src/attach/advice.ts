@@ -1,6 +1,6 @@
 /** Chooses advice that works for a Compose cluster, on which commands such as `cluster up` and `cluster replace` never act. */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 
 /** Returns the key of a message for this cluster or node. */
 export const adviceKey = <Key extends string>(

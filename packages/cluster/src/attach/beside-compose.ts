@@ -1,6 +1,6 @@
 /** The messages for a cluster of `cluster up` in a folder in which Docker Compose also runs nodes. */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { clusterCommand } from '../cluster-command.ts';
 import type { ClusterConfig } from '../config/cluster-config.ts';
 import { findComposeCluster } from '../open-cluster.ts';

@@ -3,7 +3,7 @@
  * So the largest side stays in that network, and each other side must be a single node.
  */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import type Docker from 'dockerode';
 import { clusterCommand } from '../cluster-command.ts';
 import { networkName } from '../compose/compose-file.ts';

@@ -2,10 +2,10 @@
 import { relative } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { t } from '@weekend/messages/t';
+import { tryRead } from '@weekend/system/files/atomic-file';
+import { quoteArgument } from '@weekend/system/terminal/command-line';
 import type { Lineup } from '@weekend/workshop/lineup';
 import type { Stage } from '@weekend/workshop/stages';
-import { quoteArgument } from '@weekend/workshop/terminal/command-line';
-import { tryRead } from '@weekend/workshop/workspace/atomic-file';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { formatGenerateAgain, readReasons } from '../compose/generate-again.ts';
 import { listReadyStages } from '../config/cluster-lineup.ts';

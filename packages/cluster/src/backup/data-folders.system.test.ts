@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { loadLogStore, withLog } from '@weekend/process';
 import { chunkedField } from '@weekend/raft/deploy';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 import { clusterLineup } from '../config/cluster-lineup.ts';
 import { readDataFolder, writeDataFolders } from './data-folders.ts';

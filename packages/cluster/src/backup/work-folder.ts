@@ -2,8 +2,8 @@
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { root } from '@weekend/workshop/paths';
+import { UserError } from '@weekend/system/errors';
+import { root } from '@weekend/system/paths';
 
 /** Calls `use` with an empty folder, and deletes it afterwards. Converts each error to a `UserError`. */
 export async function withWorkFolder<T>(attempt: string, use: (folder: string) => Promise<T>): Promise<T> {

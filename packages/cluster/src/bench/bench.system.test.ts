@@ -2,7 +2,8 @@
 // @module-tag release
 
 import { readdirSync } from 'node:fs';
-import { fullLineup, temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 import { listClusterConfigs } from '../config/cluster-config.ts';

@@ -1,6 +1,6 @@
 /** Chooses the subnet of a compose file. It must not overlap another network, or the nodes would hide that network's computers. */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { type ComposeOptions, commandDescription } from './options.ts';
 import { overlap, parseSubnet, roomIn, type Subnet, showSubnet, subnetAround } from './subnet.ts';
 import type { UsedNetwork } from './used-networks.ts';

@@ -2,9 +2,9 @@
 import { relative } from 'node:path';
 import { en } from '@weekend/messages/en';
 import { ja } from '@weekend/messages/ja';
+import { quoteArgument } from '@weekend/system/terminal/command-line';
 import type { ExplainedLineup, Reason } from '@weekend/workshop/lineup';
 import { stages } from '@weekend/workshop/stages';
-import { quoteArgument } from '@weekend/workshop/terminal/command-line';
 import { lineupSentenceIn } from './document.ts';
 import { flagsIn, formatChoice, formatScript } from './dropped-flags.ts';
 import { nodeCountIn } from './first-voters.ts';

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists } from '@weekend/system/files/atomic-file';
 import { findEngine } from '../docker/engine.ts';
 import { findNodesWithVolume, nodeCountIn } from './first-voters.ts';
 import { composeNames, nodeNames, volumeOf } from './names.ts';

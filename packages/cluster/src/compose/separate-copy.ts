@@ -5,9 +5,9 @@
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { parseJson } from '@weekend/protocol/json';
-import { UserError } from '@weekend/workshop/errors';
-import { canAsk, confirm, printWarning } from '@weekend/workshop/terminal/output';
-import { replaceFile, tryRead } from '@weekend/workshop/workspace/atomic-file';
+import { UserError } from '@weekend/system/errors';
+import { replaceFile, tryRead } from '@weekend/system/files/atomic-file';
+import { canAsk, confirm, printWarning } from '@weekend/system/terminal/output';
 import { identifyFolder } from '../attach/compose-folder.ts';
 import { folderLabel, projectLabel } from '../attach/compose-nodes.ts';
 import { keyVariable } from '../config/node-settings.ts';

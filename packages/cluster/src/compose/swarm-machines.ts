@@ -1,7 +1,7 @@
 /** Lists the machines of the swarm that this Docker engine manages. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import type Docker from 'dockerode';
 import { commandDescription } from './options.ts';
 

@@ -3,7 +3,7 @@ import { readFileSync, rmSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 import os from 'node:os';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import type Docker from 'dockerode';
 import { afterEach, expect, test, vi } from 'vitest';
 import { subnetIn } from './choose-subnet.ts';

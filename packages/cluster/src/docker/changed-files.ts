@@ -1,7 +1,7 @@
 /** Compares the student's files with their copies in containers. */
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
-import { displayPath } from '@weekend/workshop/paths';
+import { displayPath } from '@weekend/system/paths';
 import type Docker from 'dockerode';
 import { type LoadedCode, listOwnModules } from '../config/loaded-files.ts';
 import { pathInside } from '../container.ts';

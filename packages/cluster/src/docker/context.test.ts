@@ -1,7 +1,7 @@
 /** Tests that the image contains everything that a node needs, and nothing else. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { contextItems, readIgnore } from './context.ts';
 

@@ -6,7 +6,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, ListenOptions } from 'node:net';
 import { dirname, join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { dockerCluster } from './docker-cluster.ts';
 import { describeProblem, engine, findEngine } from './engine.ts';

@@ -1,6 +1,6 @@
 /** Connects to the Docker engine that the `docker` command uses, or explains why this is not possible. */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import type Docker from 'dockerode';
 import { type Endpoint, findEndpoint } from './endpoint.ts';
 

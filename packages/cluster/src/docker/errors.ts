@@ -1,7 +1,7 @@
 /** Handles errors of the Docker engine. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { usualBase } from '../container.ts';
 
 /** An error of the engine, as the client library throws it. */

@@ -1,6 +1,6 @@
 /** Defines the names of a cluster's Docker objects, and the labels to find them. */
 import { join, relative } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 
 export const clusterLabel = 'raft-weekend.cluster';

@@ -3,7 +3,7 @@
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import type Docker from 'dockerode';
 import { expect, onTestFinished, type TestContext, test } from 'vitest';
 import { generate } from '../compose/generate.ts';

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseJson } from '@weekend/protocol/json';
-import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { type LoadedCode, listOwnModules } from '../config/loaded-files.ts';
 
 export function saveCodeHashes(folder: string, code: LoadedCode): void {

@@ -2,7 +2,7 @@
 import { existsSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
-import { isLocked, tryLock } from '@weekend/workshop/workspace/file-lock';
+import { isLocked, tryLock } from '@weekend/system/files/file-lock';
 
 /** The kinds of the files `PID.KIND`. The process renames `pause` to `paused`, and resumes when that file is deleted. */
 export type ControlFile = 'lock' | 'stop' | 'pause' | 'paused';

@@ -1,7 +1,7 @@
 /** Checks whether this computer can run a node's storage. LevelDB is native code, and has no build for Windows on ARM. */
 import { t } from '@weekend/messages/t';
 import { loadLevelDb } from '@weekend/process/level-store';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 
 /** Returns the reason why LevelDB does not load, or undefined if it loads. */
 export const findLevelDbProblem = (): Promise<string | undefined> =>

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { prepareFolders } from '@weekend/process/prepared-folder';
-import { readTextIfExists, renameWhenFree, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists, renameWhenFree, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { type ClusterConfig, clusterFolder } from '../config/cluster-config.ts';
 import type { NodeSettings } from '../config/node-settings.ts';
 

@@ -3,7 +3,7 @@
  * Neither can happen on Windows, where these functions find nothing.
  */
 import { readdirSync, readFileSync } from 'node:fs';
-import { runProgram, sendSignal } from '@weekend/workshop/programs';
+import { runProgram, sendSignal } from '@weekend/system/programs';
 import type { NodeState } from '../running-cluster.ts';
 import { type ControlledProcess, waitFor } from './controlled-process.ts';
 

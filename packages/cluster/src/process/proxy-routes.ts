@@ -1,6 +1,6 @@
 /** Stores the addresses of a cluster's proxy, so that a node that another program restarts cannot bypass a partition. */
 import { join } from 'node:path';
-import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { type ClusterConfig, clusterFolder, isAbandoned } from '../config/cluster-config.ts';
 import type { NetworkProxy } from './network-proxy.ts';
 

@@ -2,8 +2,8 @@
 import type { ChildProcess } from 'node:child_process';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { startProgram } from '@weekend/workshop/programs';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
+import { startProgram } from '@weekend/system/programs';
 import { waitUntil } from '../wait-until.ts';
 import { ScenarioFailed } from './scenario-context.ts';
 

@@ -4,8 +4,8 @@
  */
 import { t } from '@weekend/messages/t';
 import type { ShareResult } from '@weekend/process';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { secretSharingStage } from '@weekend/workshop/secret-sharing';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import type { NodeConfig } from '../config/cluster-config.ts';
 import type { RunningCluster } from '../running-cluster.ts';
 import { readStatuses } from '../status/cluster-status.ts';

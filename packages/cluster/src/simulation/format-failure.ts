@@ -1,7 +1,7 @@
 /** Formats a failed simulation for the terminal. */
 import { t } from '@weekend/messages/t';
 import type { StateSummary } from '@weekend/process';
-import { colorize, wrapText } from '@weekend/workshop/terminal/text';
+import { colorize, wrapText } from '@weekend/system/terminal/text';
 import type { Explanation } from './explain-failure.ts';
 import type { Problem, RunEvent } from './run-context.ts';
 

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import type { Lineup } from '@weekend/workshop/lineup';
 import type { Plan } from './plan.ts';
 import type { WorkerReply } from './plan-worker.ts';

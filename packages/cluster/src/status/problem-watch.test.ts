@@ -1,4 +1,4 @@
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RunningCluster } from '../running-cluster.ts';
 import type { NodeObservation } from './cluster-status.ts';

@@ -1,8 +1,8 @@
 /** Says when a node takes a snapshot, for a user who may be waiting for one. */
 import { t } from '@weekend/messages/t';
 import { defaultCompactAfter } from '@weekend/raft/timing';
+import { wrapText } from '@weekend/system/terminal/text';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
-import { wrapText } from '@weekend/workshop/terminal/text';
 import type { ClusterConfig } from '../config/cluster-config.ts';
 import type { RespondingNode } from './cluster-status.ts';
 

@@ -1,8 +1,8 @@
 /** Finds out whether the nodes of one configuration or compose file belong to two clusters. */
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { stripControlCharacters } from '@weekend/workshop/terminal/text';
-import { readTextIfExists } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists } from '@weekend/system/files/atomic-file';
+import { stripControlCharacters } from '@weekend/system/terminal/text';
 import { composeNames, nodeNames } from '../compose/names.ts';
 import { defaultClusterName, readClusterConfig } from '../config/cluster-config.ts';
 import { httpPort } from '../container.ts';

@@ -1,6 +1,6 @@
 /** Says how full the leader's store is. */
 import { t } from '@weekend/messages/t';
-import { wrapText } from '@weekend/workshop/terminal/text';
+import { wrapText } from '@weekend/system/terminal/text';
 import type { NodeStatus } from './cluster-status.ts';
 
 /** Returns no lines while the store uses less than 1 % of each limit, and the disk has room. */

@@ -2,7 +2,7 @@
 import { once } from 'node:events';
 import { parseArgs } from 'node:util';
 import { Worker } from 'node:worker_threads';
-import { print } from '@weekend/workshop/terminal/output';
+import { print } from '@weekend/system/terminal/output';
 import { parseNumber } from '../../src/parse-arguments.ts';
 import { plantedMistakes } from './planted-mistakes.ts';
 

@@ -1,7 +1,7 @@
 /** Stores the round of each table, so that the clusters continue after a restart of the board. */
 import { randomBytes } from 'node:crypto';
 import { isRecord, parseJson } from '@weekend/protocol/json';
-import { readTextIfExists, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { readTextIfExists, writeFileAtomic } from '@weekend/system/files/atomic-file';
 
 export interface SavedRound {
   table: number;

@@ -1,6 +1,6 @@
 /** Starts a child process that repeats one failed milestone, for a debugger or for an exported test. */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { referenceFile } from '@weekend/workshop/stages';
 import type { GradeRequest } from '../grade/grade-submission.ts';
 import type { ChildEvent, DebugTask } from '../isolation/events.ts';

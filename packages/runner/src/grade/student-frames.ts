@@ -1,7 +1,7 @@
 /** Finds the lines of the student's files in a stack trace. */
 import { dirname, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { isFrameworkFile } from '@weekend/workshop/paths';
+import { isFrameworkFile } from '@weekend/system/paths';
 
 const frame = /^at (?:async )?(?:(.+?) \()?(file:.+?):(\d+):(\d+)\)?$/;
 

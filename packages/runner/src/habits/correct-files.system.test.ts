@@ -1,8 +1,8 @@
 /** Tests that no rule warns about the correct solutions. */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { root } from '@weekend/system/paths';
 import { stripTypes } from '@weekend/workshop/parse-source';
-import { root } from '@weekend/workshop/paths';
 import { stages } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { compileCopies, findCompiler } from '../grade/type-check.ts';

@@ -2,8 +2,8 @@
 import type { Card } from '@weekend/lessons/cards';
 import type { Why } from '@weekend/lessons/why';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
-import { displayPath } from '@weekend/workshop/paths';
+import { UserError } from '@weekend/system/errors';
+import { displayPath } from '@weekend/system/paths';
 import type { Stage } from '@weekend/workshop/stages';
 import type { HarmTask } from '../isolation/events.ts';
 import { runSubmission } from '../isolation/run.ts';

@@ -3,7 +3,7 @@ import { registerHooks, stripTypeScriptTypes } from 'node:module';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import type { Handlers } from '@weekend/grading/stages';
 import { startRecording } from '@weekend/protocol/execution';
-import { displayPath } from '@weekend/workshop/paths';
+import { displayPath } from '@weekend/system/paths';
 import { instrument } from './instrument.ts';
 
 export interface InstrumentedModule {

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { builtInStages, type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
 import ts from 'typescript-oldest';

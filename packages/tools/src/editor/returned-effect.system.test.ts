@@ -2,8 +2,8 @@
 import { spawnSync } from 'node:child_process';
 import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 
 const source = `import type { Protocol, Shape, World } from '@weekend/protocol';

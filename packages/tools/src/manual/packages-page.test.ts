@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { mainPathStages, referenceFile, stubFile } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { packagesPage } from './packages-page.ts';

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pages } from '@weekend/book/pages';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { formatCommands } from './commands-page.ts';
 import { withGeneratedPart } from './generated-part.ts';
 import { withNavigation } from './navigation.ts';

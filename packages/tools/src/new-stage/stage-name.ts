@@ -1,7 +1,7 @@
 /** Checks the number and the name of a new stage. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { type Stage, stages, stubFile } from '@weekend/workshop/stages';
 
 export type StageName = Pick<Stage, 'folder' | 'number' | 'name'>;

@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path';
 import { type GradeRequest, gradeSubmission } from '@weekend/runner/grade/grade-submission';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
+import { printJson } from '@weekend/system/terminal/output';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
-import { printJson } from '@weekend/workshop/terminal/output';
 
 const right = ['consistency', 'election', 'log-replication', 'kv-store'];
 

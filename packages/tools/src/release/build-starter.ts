@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { listFilesBelow } from '@weekend/grading/list-folder';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { npm } from './npm.ts';
 
 export interface StarterOptions {

@@ -4,7 +4,7 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { afterAll, expect, test } from 'vitest';
 import { runReadmeExamples } from '../../testing/readme-examples.ts';
 import { buildLibrary } from './build-library.ts';

@@ -1,7 +1,7 @@
 /** Runs npm and returns its output. */
 
 import { join } from 'node:path';
-import { runProgram } from '@weekend/workshop/programs';
+import { runProgram } from '@weekend/system/programs';
 
 /**
  * Removes the variables that npm and pnpm set for the scripts that they run. They would change what the npm process

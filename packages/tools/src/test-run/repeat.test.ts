@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { failUntestedNames, findFailedNames, formatRepeatCommand, narrowStep } from './repeat.ts';
 import { failIfSkipped, findTestedFiles, type Result, resultsOfFile } from './results.ts';

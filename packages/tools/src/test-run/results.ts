@@ -1,7 +1,7 @@
 /** Reads the results of vitest, and formats the last lines of `npm test`. */
 import { relative, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 
 export type Result =
   | { readonly kind: 'passed' }

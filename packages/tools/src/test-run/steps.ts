@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, sep } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { checksExercises, kindOfTest } from './test-files.ts';
 
 /** The long tests consist of these parts. A CI system can run them on separate machines. */

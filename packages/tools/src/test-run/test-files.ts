@@ -1,7 +1,7 @@
 /** Finds the test files. The path of a file decides how it runs. */
 import { globSync } from 'node:fs';
 import { basename, sep } from 'node:path';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 
 export type TestKind = 'quick' | 'system' | 'waiting' | 'solutions' | 'docker' | 'browser';
 

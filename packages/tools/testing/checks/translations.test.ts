@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { builtInStages } from '@weekend/grading/stages';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 
 const catalogues = [

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { en } from '@weekend/messages/en';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { rowsByCommand, withoutRow } from './claims.ts';
 import { readWrongFile } from './wrong-file.ts';

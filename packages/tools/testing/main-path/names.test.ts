@@ -2,9 +2,9 @@
 import { globSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { slug } from '@weekend/book/slug';
+import { root } from '@weekend/system/paths';
 import { withoutComments } from '@weekend/workshop/code/tokens';
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { root } from '@weekend/workshop/paths';
 import { builtInStages, mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
 import { type Step, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';

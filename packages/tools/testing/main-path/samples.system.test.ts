@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { typeCheck } from '@weekend/runner/grade/type-check';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { builtInStages, type Stage, stages } from '@weekend/workshop/stages';
 import type { Step } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';

@@ -2,7 +2,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { type CodeBlock, findCodeBlocks } from '@weekend/book/code-blocks';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { stages } from '@weekend/workshop/stages';
 import { isEdit } from './apply-edit.ts';
 

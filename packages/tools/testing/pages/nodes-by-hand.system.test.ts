@@ -5,8 +5,8 @@ import { mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'n
 import { join } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { findFreePorts } from '@weekend/cluster/ports';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, onTestFinished, test } from 'vitest';
 
 const page = readFileSync(join(root, 'docs/OPERATIONS.md'), 'utf8');

@@ -4,7 +4,7 @@ import { cpSync, existsSync, globSync, mkdirSync, readFileSync, symlinkSync, wri
 import { dirname, join, relative } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { writeZip } from '@weekend/class-grader/write-zip';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { referenceFile, stages, stubFile } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { copyStarter } from '../starter.ts';

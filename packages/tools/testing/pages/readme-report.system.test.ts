@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { findStage } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';

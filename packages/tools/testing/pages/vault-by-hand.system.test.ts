@@ -4,8 +4,8 @@ import { globSync, mkdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCodeBlocks } from '@weekend/book/code-blocks';
 import { readPage } from '@weekend/book/pages';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 
 const programs = `

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { fileURLToPath } from 'node:url';
 import { stageExportName } from '@weekend/protocol';
 import { submissionOptions } from '@weekend/runner/grade/type-check';
-import { displayPath, root } from '@weekend/workshop/paths';
+import { displayPath, root } from '@weekend/system/paths';
 import { stages, stubFile } from '@weekend/workshop/stages';
 import { readStepOutlines, readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';

@@ -1,7 +1,7 @@
 /** Runs the code of two tabs against the code of the server, on a real disk. */
 import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { recordStep } from '@weekend/workshop/workspace/undo-history';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import * as fc from 'fast-check';

@@ -2,7 +2,7 @@
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { findMutants } from '@weekend/grading/mutants';
-import { displayPath } from '@weekend/workshop/paths';
+import { displayPath } from '@weekend/system/paths';
 import { findStages, referenceFile } from '@weekend/workshop/stages';
 import { launch } from '../browser.ts';
 import { type Submission, verdictsInNode, verdictsInPage } from './compare.ts';

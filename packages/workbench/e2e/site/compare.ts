@@ -1,8 +1,8 @@
 /** Grades a file of `solutions` in Node.js and on the static site. */
 import { readFileSync } from 'node:fs';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
+import { displayPath } from '@weekend/system/paths';
 import type { Grade } from '@weekend/workshop/grade';
-import { displayPath } from '@weekend/workshop/paths';
 import { referenceFile, type Stage, stubFile } from '@weekend/workshop/stages';
 import { dirname, join, relative } from 'pathe';
 import type { Page } from 'playwright-core';

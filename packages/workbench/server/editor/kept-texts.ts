@@ -2,7 +2,7 @@
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { tryReadJson, writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
+import { tryReadJson, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import type { Draft } from './types.ts';
 import { isWorthKeeping, maxVersions, type Version } from './versions.ts';
 

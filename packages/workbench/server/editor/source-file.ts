@@ -12,8 +12,8 @@ import {
   statSync,
 } from 'node:fs';
 import { dirname } from 'node:path';
+import { renameWhenFree, replaceFile } from '@weekend/system/files/atomic-file';
 import { decodeUnicode, unicodeEncodingOf } from '@weekend/workshop/loader/decode-unicode';
-import { renameWhenFree, replaceFile } from '@weekend/workshop/workspace/atomic-file';
 import { maxFileBytes } from './source-path.ts';
 import type { DiskFile, WriteError } from './types.ts';
 

@@ -1,8 +1,8 @@
 /** The student's files as the editor sees them. Each text that a write refuses or replaces stays in `.weekend/editor`. */
 import { lstatSync } from 'node:fs';
 import { join } from 'node:path';
+import { withLock } from '@weekend/system/files/atomic-file';
 import { listModules } from '@weekend/workshop/files/list-modules';
-import { withLock } from '@weekend/workshop/workspace/atomic-file';
 import type { StageOfCode } from '../code/stage-code.ts';
 import { keepText, readDraft, readVersions, removeDraft, storeDraft } from './kept-texts.ts';
 import { readSource, replaceSource, WriteRefused } from './source-file.ts';

@@ -2,7 +2,7 @@
 import type { ResolveHookSync } from 'node:module';
 import { problemText, RestrictionError } from '@weekend/runner/isolation/problem-text';
 import { restrictImports } from '@weekend/runner/isolation/restrictions/imports';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { basename, dirname, join } from 'pathe';
 import { pathToFileURL } from '../../app/build/replacements/node.ts';
 import { type CompiledFile, type CompiledFiles, dataUrl } from '../../app/editor/data.ts';

@@ -1,7 +1,7 @@
 /** Collects the solutions for the playground. */
 import { readFileSync } from 'node:fs';
 import { stageExportName } from '@weekend/protocol';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { stages } from '@weekend/workshop/stages';
 import { dirname, join } from 'pathe';
 import { compile } from '../../app/build/editor-data.ts';

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { displayPath } from '../paths.ts';
+import { displayPath } from '@weekend/system/paths';
 import { referenceFile, stages } from '../stages.ts';
 
 export const listDeletedReferences = (): string[] => stages.map(referenceFile).filter((file) => !existsSync(file));

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { expect, test } from 'vitest';
 import { submission } from '../../testing/submissions.ts';
-import { writeFileAtomic } from '../workspace/atomic-file.ts';
 import { isOwnPath, isRelatedPath } from './stage-paths.ts';
 
 test('only imported files are helpers, also in a cycle and before a syntax error', () => {

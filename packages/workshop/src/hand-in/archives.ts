@@ -1,6 +1,6 @@
 /** Opens archives, and the archives inside them. The first bytes of a file decide how it is read, not its name. */
 import { t } from '@weekend/messages/t';
-import { formatExcess } from '../format-size.ts';
+import { formatExcess } from '@weekend/system/format-size';
 import {
   type Entry,
   maxArchiveBytes,

@@ -1,9 +1,9 @@
 /** Keeps copies of the hand-ins that cannot run where they are. A copy stays, because printed commands and clusters name it. */
 import { createHash } from 'node:crypto';
 import { dirname, join, resolve } from 'node:path';
-import { root } from '../paths.ts';
+import { readTextIfExists, writeFileAtomic } from '@weekend/system/files/atomic-file';
+import { root } from '@weekend/system/paths';
 import type { Stage } from '../stages.ts';
-import { readTextIfExists, writeFileAtomic } from '../workspace/atomic-file.ts';
 import type { StageFile } from './stage-files.ts';
 
 /** Where the code will run. */

@@ -4,7 +4,7 @@
  */
 
 import { t } from '@weekend/messages/t';
-import { formatExcess } from '../format-size.ts';
+import { formatExcess } from '@weekend/system/format-size';
 import { decodeUnicode } from '../loader/decode-unicode.ts';
 import type { Stage } from '../stages.ts';
 import { type Entry, maxFileBytes, SubmissionError, shorten } from './entry.ts';

@@ -3,8 +3,8 @@ import { Readable, Transform } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip } from 'node:zlib';
 import { t } from '@weekend/messages/t';
+import { formatSize } from '@weekend/system/format-size';
 import { extract, type Header } from 'tar-stream';
-import { formatSize } from '../format-size.ts';
 import {
   type Entry,
   maxArchiveBytes,

@@ -2,8 +2,8 @@
 import { posix } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { stageExportName } from '@weekend/protocol';
+import { formatSize } from '@weekend/system/format-size';
 import { stageOfName } from '../files/stage-of-name.ts';
-import { formatSize } from '../format-size.ts';
 import { type Stage, stages } from '../stages.ts';
 import { isUntouched } from '../untouched-stub.ts';
 import { type Entry, SubmissionError } from './entry.ts';

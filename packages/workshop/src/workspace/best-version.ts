@@ -1,9 +1,9 @@
 /** Stores the student's best version of a solution, for `diff --against pass`. */
 import { join } from 'node:path';
+import { tryReadJson, withLock, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import type { Modules } from '../files/solution.ts';
 import type { Grade } from '../grade.ts';
 import type { Stage } from '../stages.ts';
-import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 export interface BestVersion {

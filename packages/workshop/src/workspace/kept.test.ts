@@ -1,12 +1,12 @@
 /** Tests the stored best version, the number of shown hints, and the predictions. */
 import { join } from 'node:path';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
 import { apply } from '../learner/apply.ts';
 import { newLearner } from '../learner/record.ts';
-import { writeFileAtomic } from './atomic-file.ts';
 import { readBestVersion, saveBestVersion } from './best-version.ts';
 import { nextHint } from './hint-steps.ts';
 import { readPredictions, savePrediction } from './predictions.ts';

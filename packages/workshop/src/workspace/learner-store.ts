@@ -1,13 +1,13 @@
 /** Keeps the learner's record in `.weekend`. It has no rules: see `../learner`. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { tryRead, tryReadJson, withLock, writeFileAtomic, writeJson } from '@weekend/system/files/atomic-file';
 import { apply, type LearnerEvent } from '../learner/apply.ts';
 import type { Learner } from '../learner/record.ts';
 import { newLearner } from '../learner/record.ts';
 import { listChanged, parseStart, serializeStart } from '../learner/stored-json.ts';
 import { type LearnerView, view } from '../learner/view.ts';
 import { stages } from '../stages.ts';
-import { tryRead, tryReadJson, withLock, writeFileAtomic, writeJson } from './atomic-file.ts';
 import { progressChanges } from './changes.ts';
 import { endingsFile, readEndings, writeEndings } from './formats/endings-file.ts';
 import { readGrades, writeGrades } from './formats/progress-file.ts';

@@ -1,6 +1,6 @@
 /** Stores the student's first choice for each question of the tasks, in `.weekend/predictions.json`. */
 import { join } from 'node:path';
-import { tryReadJson, withLock, writeFileAtomic } from './atomic-file.ts';
+import { tryReadJson, withLock, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import type { WorkspacePaths } from './workspace-paths.ts';
 
 type Home = Pick<WorkspacePaths, 'home'>;

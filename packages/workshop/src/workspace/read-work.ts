@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { readTextIfExists, tryRead } from '@weekend/system/files/atomic-file';
 import { listHelpers, listModules } from '../files/list-modules.ts';
 import { readSolution } from '../files/solution.ts';
 import type { Work } from '../learner/record.ts';
@@ -9,7 +10,6 @@ import { identifyFiles, type StageFiles } from '../learner/stage-files.ts';
 import { findStage, type Stage } from '../stages.ts';
 import { readStepOutlines } from '../task.ts';
 import { isUntouched } from '../untouched-stub.ts';
-import { readTextIfExists, tryRead } from './atomic-file.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 export const workIn = (at: WorkspacePaths): Work => ({

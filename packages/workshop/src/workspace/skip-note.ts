@@ -1,8 +1,8 @@
 /** Says whose code runs for a stage that the student has skipped, if their own file passes. */
 import { t } from '@weekend/messages/t';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { passesMainPath } from '../main-path.ts';
 import type { Stage } from '../stages.ts';
-import { weekendCommand } from '../terminal/command-line.ts';
 import { viewLearner } from './learner-store.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 

@@ -1,6 +1,7 @@
 /** Gives the grader the student's step, their modules and the stub. */
+
+import { isSameFile } from '@weekend/system/paths';
 import { type Modules, readModules } from '../files/solution.ts';
-import { isSameFile } from '../paths.ts';
 import { type Stage, stubFile } from '../stages.ts';
 import type { StepStart } from '../step-start.ts';
 import { viewLearner } from './learner-store.ts';

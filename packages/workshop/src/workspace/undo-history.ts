@@ -1,7 +1,7 @@
 /** Stores the changes by `reset`, `catch-up` and `npm run stubs` for `undo`, newest last. */
 import { rmSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve, sep } from 'node:path';
-import { readTextIfExists, withLock, writeFileAtomic } from './atomic-file.ts';
+import { readTextIfExists, withLock, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { progressChanges } from './changes.ts';
 import type { WorkspacePaths } from './workspace-paths.ts';
 

@@ -1,9 +1,9 @@
 /** Tests which of a student's files run at a table. */
 import { join } from 'node:path';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { findStage, referenceFile } from '@weekend/workshop/stages';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { progressFile } from '@weekend/workshop/workspace/learner-store';
 import { hashText } from '@weekend/workshop/workspace/read-work';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';

@@ -1,11 +1,11 @@
 /** Chooses the files that a student's node runs at a table. One wrong file could stop the others' nodes or change their data. */
 
 import { t } from '@weekend/messages/t';
+import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { courseRowOf } from '@weekend/workshop/course-table';
 import { findUnpassed } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
-import { weekendCommand } from '@weekend/workshop/terminal/command-line';
 import { viewLearner } from '@weekend/workshop/workspace/learner-store';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 

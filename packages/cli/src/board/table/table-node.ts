@@ -4,8 +4,8 @@ import { keyVariable, type NodeSettings, nodeMain, toFlags } from '@weekend/clus
 import { environmentWithCache } from '@weekend/cluster/process/controlled-process';
 import { loaderOptions, nodeOptions } from '@weekend/cluster/process/node-options';
 import { type NodeView, toOneLine } from '@weekend/progress-board/table/seat';
-import { root } from '@weekend/workshop/paths';
-import { startProgram } from '@weekend/workshop/programs';
+import { root } from '@weekend/system/paths';
+import { startProgram } from '@weekend/system/programs';
 
 export type NodeStatus = Omit<NodeView, 'ownStages'> & {
   leader: string | null;

@@ -2,7 +2,7 @@
 
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { classroomResult } from './classroom.ts';
 import { gradescopeResult } from './gradescope.ts';
 import type { TestResults } from './milestone-tests.ts';

@@ -1,8 +1,8 @@
 /** Tests that `grade`, `class grade` and each format give the same marks. */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/workshop/paths';
-import { temporaryFolder } from '@weekend/workshop/testing/submissions';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { startWeekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 

@@ -5,7 +5,7 @@ import { type Contents, SimulatedStore } from '@weekend/grading/simulated-store'
 import type { LogStore, OpenedLog, Saved } from '@weekend/log-store';
 import { t } from '@weekend/messages/t';
 import { Random } from '@weekend/simulator';
-import { wrapText } from '@weekend/workshop/terminal/text';
+import { wrapText } from '@weekend/system/terminal/text';
 
 const failures = 1_000;
 /** A disk is replaced after this many failures, so that each restart reads only a short log. */

@@ -2,7 +2,7 @@
 import { t } from '@weekend/messages/t';
 import type { Byte, SecretSharing } from '@weekend/secret-sharing';
 import { Random } from '@weekend/simulator';
-import { displayWidth } from '@weekend/workshop/terminal/text';
+import { displayWidth } from '@weekend/system/terminal/text';
 
 const picture = [' ####           ', '##  ##          ', '##  ############', '##  ##     ## ##', ' ####      ## ##'];
 const width = 16;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { asSvg, asText, measure } from '@weekend/concurrency/speed-up';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 
 export async function* measureSpeedUp(_stage: unknown, url: string, importRules: string): AsyncGenerator<string> {
   const processors = availableParallelism();

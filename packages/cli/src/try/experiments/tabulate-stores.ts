@@ -4,7 +4,7 @@ import { classifyStaleRead, compareStores, stores } from '@weekend/lessons/compa
 import { storeConditions, storeTable } from '@weekend/lessons/scenes';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { alignColumns, wrapText } from '@weekend/workshop/terminal/text';
+import { alignColumns, wrapText } from '@weekend/system/terminal/text';
 
 export function* tabulateStores(stage: Consistency): Generator<string> {
   const columns = compareStores(stage);

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { closeSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { findFreePorts } from '../../ports.ts';
 import { waitUntil } from '../../wait-until.ts';
 import type { HttpCluster, HttpNode } from './http-cluster.ts';

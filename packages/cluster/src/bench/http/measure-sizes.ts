@@ -5,7 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { Agent, request } from 'node:http';
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/workshop/errors';
+import { UserError } from '@weekend/system/errors';
 import { measureCount } from '../load.ts';
 import { valueBytes } from '../measure.ts';
 import type { HttpCluster, HttpRate } from './http-cluster.ts';

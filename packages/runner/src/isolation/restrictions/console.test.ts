@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { format } from 'node:util';
-import { root } from '@weekend/workshop/paths';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { createConsole } from './console.ts';
 

@@ -7,8 +7,8 @@ import { realpathSync } from 'node:fs';
 import { isBuiltin, type RegisterHooksOptions } from 'node:module';
 import { dirname, extname, relative, sep } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
+import { displayPath, root } from '@weekend/system/paths';
 import { completeSpecifier, loadStudentFile, moduleFormats } from '@weekend/workshop/loader/load-student-file';
-import { displayPath, root } from '@weekend/workshop/paths';
 import { problemText, RestrictionError } from '../problem-text.ts';
 
 /** Returns the hooks for Node's module loader. They do not affect modules that are already loaded. */

@@ -1,8 +1,8 @@
 /** Tests that a thread has the same restrictions as the process. */
 import { dirname, join } from 'node:path';
 import { Worker } from 'node:worker_threads';
+import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { election, referenceText, submission } from '@weekend/workshop/testing/submissions';
-import { writeFileAtomic } from '@weekend/workshop/workspace/atomic-file';
 import { expect, test } from 'vitest';
 import { inEnglish } from '../problem-text.ts';
 import { toFileUrl, toModuleUrl } from './restrictions.ts';

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { findStage } from '@weekend/grading/stages';
 import { t } from '@weekend/messages/t';
 import { isRecord, parseJson } from '@weekend/protocol/json';
+import { renameWhenFree, writeJson } from '@weekend/system/files/atomic-file';
+import { displayPath } from '@weekend/system/paths';
 import type { Learner } from '../../learner/record.ts';
 import type { SavedGrade } from '../../learner/saved-grade.ts';
 import { isSavedGrade } from '../../learner/stored-json.ts';
-import { displayPath } from '../../paths.ts';
-import { renameWhenFree, writeJson } from '../atomic-file.ts';
 
 export const progressFile = (home: string): string => join(home, 'progress.json');
 

@@ -4,9 +4,9 @@
  */
 import { join } from 'node:path';
 import { isRecord } from '@weekend/protocol/json';
+import { toJson, tryReadJson, writeJson } from '@weekend/system/files/atomic-file';
 import type { Learner, Skip } from '../../learner/record.ts';
 import { stages } from '../../stages.ts';
-import { toJson, tryReadJson, writeJson } from '../atomic-file.ts';
 import { recordStep } from '../undo-history.ts';
 import type { WorkspacePaths } from '../workspace-paths.ts';
 

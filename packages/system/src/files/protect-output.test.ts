@@ -1,7 +1,15 @@
+import { writeFileSync } from 'node:fs';
 import { devNull } from 'node:os';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { submission } from '../../testing/submissions.ts';
+import { temporaryFolder } from '../../testing/temporary-folder.ts';
 import { protectOutput } from './protect-output.ts';
+
+function fileWith(text: string): string {
+  const file = join(temporaryFolder(), 'output');
+  writeFileSync(file, text);
+  return file;
+}
 
 test.for([
   ['autograder', 'PK\x03\x04setup.sh#!/bin/sh\napt-get install python3'],
@@ -10,11 +18,11 @@ test.for([
   ['replay-page', '<!doctype html>\n<html lang="en">\n<title>Our course</title>\n<style></style>'],
   ['history-picture', '<svg xmlns="http://www.w3.org/2000/svg">\n<title>Logo</title></svg>'],
 ] as const)('an output of the kind %s does not replace the user’s file of the same format', ([kind, text]) => {
-  expect(() => protectOutput(submission(text), kind)).toThrow('would replace');
+  expect(() => protectOutput(fileWith(text), kind)).toThrow('would replace');
 });
 
 test('an output can be a new file, an empty file or a device', () => {
-  const empty = submission('');
+  const empty = fileWith('');
   for (const file of [undefined, `${empty}.new`, empty, devNull])
     expect(() => protectOutput(file, 'class-csv')).not.toThrow();
 });
