@@ -1,10 +1,11 @@
 /** Tests when a change of the members is refused, and when it is sent again. The nodes are mocks. */
+
+import { neverAborted } from '@weekend/system/wait-until';
 import { afterEach, expect, test, vi } from 'vitest';
 import { changeMember, checkCanChange } from './change-members.ts';
 import type { ClusterConfig } from './config/cluster-config.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import type { NodeObservation } from './status/cluster-status.ts';
-import { neverAborted } from './wait-until.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 

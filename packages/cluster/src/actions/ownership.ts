@@ -1,6 +1,7 @@
 /** Hands the default cluster to a workbench, and takes it back. The caller holds the cluster's lock. */
+
+import { forEachParallel } from '@weekend/system/for-each-parallel';
 import { type ClusterConfig, isLeftover, updateConfig } from '../config/cluster-config.ts';
-import { forEachParallel } from '../for-each-parallel.ts';
 import type { NetworkProxy } from '../process/network-proxy.ts';
 import { saveProxyRoutes } from '../process/proxy-routes.ts';
 import type { RunningCluster } from '../running-cluster.ts';

@@ -3,11 +3,11 @@
  * So the largest side stays in that network, and each other side must be a single node.
  */
 import { t } from '@weekend/messages/t';
+import { ignoreNotFound } from '@weekend/system/docker/errors';
 import { UserError } from '@weekend/system/errors';
 import type Docker from 'dockerode';
 import { clusterCommand } from '../cluster-command.ts';
 import { networkName } from '../compose/compose-file.ts';
-import { ignoreNotFound } from '../docker/errors.ts';
 import { leaveInTurn } from '../docker/leave-in-turn.ts';
 import { type ComposeNode, projectLabel } from './compose-nodes.ts';
 

@@ -3,11 +3,11 @@
 
 import { readdirSync } from 'node:fs';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { neverAborted } from '@weekend/system/wait-until';
 import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
 import { listClusterConfigs } from '../config/cluster-config.ts';
-import { neverAborted } from '../wait-until.ts';
 import { compare } from './compare.ts';
 import { compareHttp, httpReportLines } from './http/compare-http.ts';
 import { workloads } from './measure.ts';

@@ -4,8 +4,8 @@
  */
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
+import { findEngine } from '@weekend/system/docker/engine';
 import { readTextIfExists } from '@weekend/system/files/atomic-file';
-import { findEngine } from '../docker/engine.ts';
 import { findNodesWithVolume, nodeCountIn } from './first-voters.ts';
 import { composeNames, nodeNames, volumeOf } from './names.ts';
 import { projectNames } from './project-name.ts';

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { parseJson } from '@weekend/protocol/json';
+import { findEngine } from '@weekend/system/docker/engine';
 import { UserError } from '@weekend/system/errors';
 import { replaceFile, tryRead } from '@weekend/system/files/atomic-file';
 import { canAsk, confirm, printWarning } from '@weekend/system/terminal/output';
@@ -12,7 +13,6 @@ import { identifyFolder } from '../attach/compose-folder.ts';
 import { folderLabel, projectLabel } from '../attach/compose-nodes.ts';
 import { keyVariable } from '../config/node-settings.ts';
 import { dockerNameOf, image, newDockerName } from '../container.ts';
-import { findEngine } from '../docker/engine.ts';
 import { envName, folderComment, folderLine, projectHeading } from './compose-file.ts';
 import { appendLine, readVariable } from './env-file.ts';
 import { chooseProject, listGeneratedFiles, projectNames, projectVariable } from './project-name.ts';

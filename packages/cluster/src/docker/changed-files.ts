@@ -1,12 +1,12 @@
 /** Compares the student's files with their copies in containers. */
 import { readFile } from 'node:fs/promises';
 import { buffer } from 'node:stream/consumers';
+import { ignoreNotFound } from '@weekend/system/docker/errors';
 import { displayPath } from '@weekend/system/paths';
 import type Docker from 'dockerode';
 import { type LoadedCode, listOwnModules } from '../config/loaded-files.ts';
 import { pathInside } from '../container.ts';
 import { readEntries } from './copy-data.ts';
-import { ignoreNotFound } from './errors.ts';
 
 export interface ContainerCode extends LoadedCode {
   container: Docker.Container;

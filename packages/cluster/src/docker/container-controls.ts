@@ -1,9 +1,10 @@
 /** The operations on a node's container that are the same for `cluster up` and for Docker Compose. */
+
+import { ignoreNotFound } from '@weekend/system/docker/errors';
+import { followLog, printLog } from '@weekend/system/docker/log-stream';
 import type Docker from 'dockerode';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
-import { ignoreNotFound } from './errors.ts';
 import { leaveInTurn } from './leave-in-turn.ts';
-import { followLog, printLog } from './log-stream.ts';
 
 type ContainerControls = Pick<RunningCluster, 'kill' | 'stop' | 'pause' | 'resume' | 'logs'>;
 

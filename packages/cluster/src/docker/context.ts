@@ -2,9 +2,9 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, matchesGlob, relative, sep } from 'node:path';
+import type { Item } from '@weekend/system/docker/archive';
 import { root } from '@weekend/system/paths';
 import { dockerfile } from '../container.ts';
-import type { Item } from './archive.ts';
 
 export interface Ignore {
   /** Paths from the repository's root that are included, with all files below them. */

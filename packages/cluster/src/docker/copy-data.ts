@@ -2,11 +2,11 @@
 import { mkdirSync, readdirSync, statSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import { dirname, join, sep } from 'node:path';
+import { archive, type Item } from '@weekend/system/docker/archive';
+import { ignoreNotFound } from '@weekend/system/docker/errors';
 import type Docker from 'dockerode';
 import { type Extract, extract } from 'tar-stream';
 import { dataFolder } from '../container.ts';
-import { archive, type Item } from './archive.ts';
-import { ignoreNotFound } from './errors.ts';
 
 /** The user who runs the node, as in the Dockerfile. */
 const nodeUser = 1000;

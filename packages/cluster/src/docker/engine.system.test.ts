@@ -6,12 +6,12 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo, ListenOptions } from 'node:net';
 import { dirname, join } from 'node:path';
+import { describeProblem, engine, findEngine } from '@weekend/system/docker/engine';
+import { toDockerError } from '@weekend/system/docker/errors';
+import { waitForDocker } from '@weekend/system/docker/progress';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { dockerCluster } from './docker-cluster.ts';
-import { describeProblem, engine, findEngine } from './engine.ts';
-import { toDockerError } from './errors.ts';
-import { waitForDocker } from './progress.ts';
 
 let config: string;
 

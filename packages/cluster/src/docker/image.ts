@@ -1,13 +1,13 @@
 /** Builds the image for the containers from the current code. */
 
 import { t } from '@weekend/messages/t';
+import { archive } from '@weekend/system/docker/archive';
+import { findBaseImage } from '@weekend/system/docker/base-image';
+import { ignoreNotFound } from '@weekend/system/docker/errors';
+import { waitForDocker } from '@weekend/system/docker/progress';
 import type Docker from 'dockerode';
 import { dockerfile, image } from '../container.ts';
-import { archive } from './archive.ts';
-import { findBaseImage } from './base-image.ts';
 import { contextItems } from './context.ts';
-import { ignoreNotFound } from './errors.ts';
-import { waitForDocker } from './progress.ts';
 
 /**
  * Builds the image and returns its id. The name is not enough, because another build can give it to a new image. `report` receives

@@ -1,8 +1,9 @@
 /** Creates, partitions, heals and removes the Docker networks of a cluster. */
+
+import { ignoreNotFound } from '@weekend/system/docker/errors';
+import { forEachParallel } from '@weekend/system/for-each-parallel';
 import type Docker from 'dockerode';
 import type { ClusterConfig } from '../config/cluster-config.ts';
-import { forEachParallel } from '../for-each-parallel.ts';
-import { ignoreNotFound } from './errors.ts';
 import { leaveInTurn } from './leave-in-turn.ts';
 import type { Names } from './names.ts';
 import { removeCompletely } from './remove.ts';

@@ -3,16 +3,16 @@
 
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
+import { engine } from '@weekend/system/docker/engine';
+import { ignoreNotFound } from '@weekend/system/docker/errors';
+import { forEachParallel } from '@weekend/system/for-each-parallel';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { neverAborted, waitUntil } from '@weekend/system/wait-until';
 import type Docker from 'dockerode';
 import { expect, onTestFinished, type TestContext, test } from 'vitest';
 import { generate } from '../compose/generate.ts';
-import { forEachParallel } from '../for-each-parallel.ts';
 import { findFreePorts } from '../ports.ts';
 import { findAgreedLeader, type LeaderTerm, type NodeObservation, readNodeStatus } from '../status/cluster-status.ts';
-import { neverAborted, waitUntil } from '../wait-until.ts';
-import { engine } from './engine.ts';
-import { ignoreNotFound } from './errors.ts';
 import { buildImage } from './image.ts';
 
 /** A long timeout, because images may have to be built and the machine may be busy. */

@@ -1,10 +1,11 @@
 /** Fills the store of a real node. */
+
+import { neverAborted } from '@weekend/system/wait-until';
 import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { expect, onTestFinished, test } from 'vitest';
 import { createNodeConfigs, generateClusterKey, saveNewClusterConfig } from '../config/cluster-config.ts';
 import { findFreePorts } from '../ports.ts';
 import { readStatuses } from '../status/cluster-status.ts';
-import { neverAborted } from '../wait-until.ts';
 import { processCluster } from './process-cluster.ts';
 
 test('a full store refuses writes with 507, also after a restart, until keys are deleted', async () => {

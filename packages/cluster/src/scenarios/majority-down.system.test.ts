@@ -2,8 +2,8 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { neverAborted } from '@weekend/system/wait-until';
 import { expect, onTestFinished, test } from 'vitest';
-import { neverAborted } from '../wait-until.ts';
 import { watchLeaderless } from './majority-down.ts';
 import type { ScenarioContext } from './scenario-context.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { startProgram } from '@weekend/system/programs';
-import { waitUntil } from '../wait-until.ts';
+import { waitUntil } from '@weekend/system/wait-until';
 import { ScenarioFailed } from './scenario-context.ts';
 
 interface VaultOptions {

@@ -1,11 +1,11 @@
 /** Runs the soak test for a few seconds on real processes. */
 // @module-tag release
 
+import { neverAborted } from '@weekend/system/wait-until';
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
 import { fullLineup } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { listClusterConfigs } from '../../src/config/cluster-config.ts';
-import { neverAborted } from '../../src/wait-until.ts';
 import { soak } from './soak.ts';
 
 test.for([

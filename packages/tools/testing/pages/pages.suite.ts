@@ -2,9 +2,9 @@
 import { existsSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { findBaseImage } from '@weekend/cluster/docker/base-image';
-import { engine } from '@weekend/cluster/docker/engine';
 import { findFreePorts } from '@weekend/cluster/ports';
+import { findBaseImage } from '@weekend/system/docker/base-image';
+import { engine } from '@weekend/system/docker/engine';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { PagePlan } from './plan.ts';
 import { prepareFolder } from './reader-folder.ts';

@@ -5,8 +5,8 @@ import { closeSync, mkdirSync, openSync, readFileSync, rmSync, writeFileSync } f
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
+import { waitUntil } from '@weekend/system/wait-until';
 import { findFreePorts } from '../../ports.ts';
-import { waitUntil } from '../../wait-until.ts';
 import type { HttpCluster, HttpNode } from './http-cluster.ts';
 
 const host = '127.0.0.1';

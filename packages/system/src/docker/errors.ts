@@ -1,8 +1,8 @@
 /** Handles errors of the Docker engine. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/system/errors';
-import { usualBase } from '../container.ts';
+import { UserError } from '../errors.ts';
+import { usualBase } from './usual-base.ts';
 
 /** An error of the engine, as the client library throws it. */
 export interface EngineError extends Error {

@@ -1,13 +1,13 @@
 /** Finds the base image: node:24-slim, or an image made from this machine's Node.js if the registry is not available. */
 
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/system/errors';
 import type Docker from 'dockerode';
-import { usualBase } from '../container.ts';
+import { UserError } from '../errors.ts';
 import { archive } from './archive.ts';
 import { adviseOnPull, type EngineError, reasonOf } from './errors.ts';
 import { findLocalNode, localNodeFiles } from './local-node-image.ts';
 import { waitForDocker } from './progress.ts';
+import { usualBase } from './usual-base.ts';
 
 export interface BaseImage {
   name: string;

@@ -1,7 +1,7 @@
 /** Connects to the Docker engine that the `docker` command uses, or explains why this is not possible. */
 import { t } from '@weekend/messages/t';
-import { UserError } from '@weekend/system/errors';
 import type Docker from 'dockerode';
+import { UserError } from '../errors.ts';
 import { type Endpoint, findEndpoint } from './endpoint.ts';
 
 /** The maximum time for the first response of an engine, in milliseconds. */

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { root } from '@weekend/system/paths';
+import { root } from '../paths.ts';
 import type { Item } from './archive.ts';
 
 export interface LocalNode {

@@ -6,8 +6,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import { tryReadJson } from '@weekend/system/files/atomic-file';
 import type { DockerOptions } from 'dockerode';
+import { tryReadJson } from '../files/atomic-file.ts';
 
 export interface Endpoint {
   /** The address as users know it, such as `unix:///var/run/docker.sock`. */
