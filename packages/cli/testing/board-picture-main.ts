@@ -3,10 +3,10 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { languages, setLanguage } from '@weekend/messages/language';
+import { curriculum } from '@weekend/progress-board/commands/curriculum';
 import { openBoard } from '@weekend/progress-board/server';
 import { root } from '@weekend/system/paths';
 import { launch } from '@weekend/workbench/testing/browser';
-import { curriculum } from '../src/board/curriculum.ts';
 import { fillBoard, saturday } from './sample-class.ts';
 
 const browser = await launch();

@@ -1,4 +1,6 @@
 /** Checks that the board's report, `grade` and the stage's page name the step that `status` names. */
+
+import { createReport, currentMilestone } from '@weekend/progress-board/commands/create-report';
 import { nextStep } from '@weekend/workbench/grades/next-step';
 import type { StageCard } from '@weekend/workbench/server';
 import { hasLoadError } from '@weekend/workshop/grade';
@@ -10,7 +12,6 @@ import { readTask } from '@weekend/workshop/task';
 import { viewLearner } from '@weekend/workshop/workspace/learner-store';
 import { nextStepOf, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
 import { expect } from 'vitest';
-import { createReport, currentMilestone } from '../src/board/create-report.ts';
 import { formatGrade } from '../src/grade/report.ts';
 import type { RecordedStudent } from './recorded-student.ts';
 

@@ -1,6 +1,8 @@
 /** Invents a class on a board, for the tests of the mentor's page and for its picture. */
-import { join, type Membership, type Report, sendReport } from '@weekend/progress-board/member';
+
+import { join, type Report, sendReport } from '@weekend/progress-board/member';
 import type { Board, Curriculum } from '@weekend/progress-board/server';
+import type { Membership } from '@weekend/workshop/workspace/membership';
 
 /** The students of one step: the number of the stage and of the step, how many they are, and how many of them are stuck. */
 export type Crowd = readonly [stage: string, step: number, count: number, stuck?: number];

@@ -3,17 +3,12 @@
  * registers a public key, and later reports are signed with the private key. No secret crosses the network, and no student can
  * report for another.
  */
+
 import { createHmac, createPublicKey, generateKeyPairSync, sign, timingSafeEqual, verify } from 'node:crypto';
+import type { Keys } from '@weekend/workshop/workspace/membership';
 
 /** The length of the board's code. 39 bits are enough, because guesses are limited by the rate limit. */
 export const codeLength = 8;
-
-export interface Keys {
-  /** The public key, which the student's computer sends to the board. */
-  publicKey: string;
-  /** The private key, which never leaves the student's computer. */
-  privateKey: string;
-}
 
 export function newKeys(): Keys {
   const { publicKey, privateKey } = generateKeyPairSync('ed25519');

@@ -1,10 +1,12 @@
 /** Tests a room whose students all share one address. The clock of the rate limits moves only when a test moves it. */
+
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import type { Membership } from '@weekend/workshop/workspace/membership';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createJoinProof, newKeys } from './identity.ts';
-import { type BoardError, join, type Membership, sendReport } from './member.ts';
+import { type BoardError, join, sendReport } from './member.ts';
 import { openBoard } from './server.ts';
 
 async function openRoom(): Promise<{ url: string; code: string }> {

@@ -20,7 +20,9 @@ export class BoardReporter {
   report(file = join(root, '.weekend', 'membership.json')): void {
     clearTimeout(this.#timer);
     // The module takes long to load, and most students have joined no board.
-    const sent: Promise<void> = Promise.resolve(existsSync(file) ? import('./report-progress.ts') : undefined)
+    const sent: Promise<void> = Promise.resolve(
+      existsSync(file) ? import('@weekend/progress-board/commands/report-progress') : undefined,
+    )
       .then((loaded) => (this.#latest === sent ? loaded?.reportProgress(this.opened, file) : undefined))
       .catch((error: Error) => error.message)
       .then((warning): void => {

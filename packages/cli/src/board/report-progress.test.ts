@@ -1,11 +1,11 @@
 /** Tests that a report reaches the board in the end, or that the student is warned. */
 import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
+import { reportProgress } from '@weekend/progress-board/commands/report-progress';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { endMembership, readMembership, saveMembership } from '@weekend/workshop/workspace/membership';
 import { afterEach, expect, test, vi } from 'vitest';
 import { BoardReporter } from './board-reporter.ts';
-import { endMembership, readMembership, saveMembership } from './membership.ts';
-import { reportProgress } from './report-progress.ts';
 
 afterEach(() => {
   vi.useRealTimers();

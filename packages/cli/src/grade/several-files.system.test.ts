@@ -3,12 +3,12 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, readFileSync, rmSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { findFreePorts } from '@weekend/cluster/ports';
+import { chooseTableFiles } from '@weekend/progress-board/commands/table/entry-check';
 import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { election, referenceText } from '@weekend/workshop/testing/submissions';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test } from 'vitest';
-import { chooseTableFiles } from '../board/table/entry-check.ts';
 
 const solution = {
   'election.ts': "export { election } from './src/election.ts';\n",

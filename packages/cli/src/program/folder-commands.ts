@@ -18,13 +18,13 @@ export function registerFolderCommands(program: Command, end: End): void {
     .argument('<invitation>', t('arg-invitation'))
     .requiredOption('--name <name>', t('opt-name'))
     .action(async (invitation: string, options: { name: string }) =>
-      end(await (await import('../board/join.ts')).joinBoard(invitation, options)),
+      end(await (await import('@weekend/progress-board/commands/join')).joinBoard(invitation, options)),
     );
 
   program
     .command('leave')
     .description(t('help-leave'))
-    .action(async () => end((await import('../board/join.ts')).leaveBoard()));
+    .action(async () => end((await import('@weekend/progress-board/commands/join')).leaveBoard()));
 
   program
     .command('unlock')

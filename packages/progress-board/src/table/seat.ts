@@ -1,11 +1,12 @@
 /** The laptop's side of a table. The laptop opens the only connection, so its firewall and its address do not matter. */
+
 import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { request } from 'node:http';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Membership } from '@weekend/workshop/workspace/membership';
 import { createSignature } from '../identity.ts';
-import type { Membership } from '../member.ts';
 import { linkLimits, openLink } from './link.ts';
 import {
   type BoardMessage,

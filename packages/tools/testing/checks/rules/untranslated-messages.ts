@@ -9,7 +9,9 @@ const sentence = /(?<!Error\(\s*)['"`]Cannot /g;
 
 const speaksToPeople = (file: File): boolean =>
   isCode(file) &&
-  /^packages\/(cli|class-grader|cluster|runner|system|workshop)\/src\//.test(file.path) &&
+  /^packages\/((cli|class-grader|cluster|runner|system|workshop)\/src|(progress-board|serf)\/src\/commands)\//.test(
+    file.path,
+  ) &&
   !isTest(file) &&
   !otherwiseTranslated.includes(file.path);
 

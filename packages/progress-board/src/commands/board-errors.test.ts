@@ -1,6 +1,7 @@
 /** Tests the errors that a student sees from boards of this release and of others. */
-import { join } from '@weekend/progress-board/member';
+
 import { afterEach, expect, test, vi } from 'vitest';
+import { join } from '../member.ts';
 import { translateBoardError } from './board-errors.ts';
 import { joinBoard } from './join.ts';
 

@@ -2,13 +2,13 @@
 
 import { translateMilestone } from '@weekend/messages/milestones';
 import { stageTitle } from '@weekend/messages/stage-title';
-import type { Curriculum } from '@weekend/progress-board/server';
 import { byCourseOrder } from '@weekend/workshop/course-table';
 import { isGoingFurther } from '@weekend/workshop/main-path';
 import { type Course, courseSections } from '@weekend/workshop/marks/course';
 import { countsMainPathOnly } from '@weekend/workshop/marks/mark';
 import { type Stage, stages } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
+import type { Curriculum } from '../server.ts';
 
 export function curriculum(course?: Course): Curriculum {
   if (!course) return stages.toSorted(byCourseOrder).map((stage) => describeStage(stage, true));

@@ -1,7 +1,7 @@
 /** Says in the student's terminal what their node does, and whom it waits for. */
 import { t } from '@weekend/messages/t';
-import { nodeId, type Round } from '@weekend/progress-board/table/seat';
 import { listedLines } from '@weekend/raft/deploy-table';
+import { nodeId, type Round } from '../../table/seat.ts';
 import type { NodeStatus } from './table-node.ts';
 
 export function describeRole({ role, term, leader, isFirstStart }: NodeStatus, { names, unreachable }: Round): string {

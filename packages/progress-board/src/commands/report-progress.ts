@@ -1,14 +1,14 @@
 /** Sends the progress to the board. Problems with the board never hide a grade. */
 
 import { t } from '@weekend/messages/t';
-import { BoardError, sendReport } from '@weekend/progress-board/member';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
 import type { Stage } from '@weekend/workshop/stages';
 import { viewLearner } from '@weekend/workshop/workspace/learner-store';
+import { readMembership, saveMembership, warnIfCopied } from '@weekend/workshop/workspace/membership';
 import { applyCourse, nextStepOf, readStageStatuses, tryLoadCourse } from '@weekend/workshop/workspace/stage-progress';
+import { BoardError, sendReport } from '../member.ts';
 import { translateBoardError } from './board-errors.ts';
 import { createReport, currentMilestone } from './create-report.ts';
-import { readMembership, saveMembership, warnIfCopied } from './membership.ts';
 
 /** The time limit of each attempt. After a failed report there is only the first, so that grades at home stay quick. */
 const timeoutsMs = [1_000, 3_000];

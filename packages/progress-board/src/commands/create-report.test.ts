@@ -1,5 +1,5 @@
 /** Tests the step, the time and the problem in a student's report. */
-import type { Membership } from '@weekend/progress-board/member';
+
 import { newLearner } from '@weekend/workshop/learner/record';
 import type { SavedGrade } from '@weekend/workshop/learner/saved-grade';
 import type { Standing } from '@weekend/workshop/learner/standing';
@@ -9,10 +9,10 @@ import { checkpointFile, findStage, referenceFile, type Stage, stages } from '@w
 import { readTask } from '@weekend/workshop/task';
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';
 import { viewNewLearner } from '@weekend/workshop/workspace/learner-store';
+import type { Membership, SavedMembership } from '@weekend/workshop/workspace/membership';
 import { readGradedFiles, untouchedWork } from '@weekend/workshop/workspace/read-work';
 import { expect, test } from 'vitest';
 import { createReport, currentMilestone } from './create-report.ts';
-import type { SavedMembership } from './membership.ts';
 
 const membership: Membership = { url: 'http://127.0.0.1:4870', name: 'Aki', keys: { publicKey: '', privateKey: '' } };
 const points = { earned: 0, possible: 100 };

@@ -3,10 +3,27 @@ import { existsSync, realpathSync, renameSync, statSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import type { Membership, Report } from '@weekend/progress-board/member';
 import { tryReadJson, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { root } from '@weekend/system/paths';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
+
+export interface Keys {
+  /** The public key, which the student's computer sends to the board. */
+  publicKey: string;
+  /** The private key, which never leaves the student's computer. */
+  privateKey: string;
+}
+
+/** What a student's computer stores about its board. */
+export interface Membership {
+  /** The board's address, such as `http://192.168.1.20:4870`. */
+  url: string;
+  name: string;
+  keys: Keys;
+}
+
+export const fileProblems = ['does-not-load', 'hangs', 'crashes', 'breaks-rule'] as const;
+export type FileProblem = (typeof fileProblems)[number];
 
 export interface SavedMembership {
   membership: Membership;
@@ -17,7 +34,7 @@ export interface SavedMembership {
   /** The number of the last report to the board. Each report has a higher number than the one before. */
   number: number;
   /** The current milestone, and the start of its step in milliseconds since 1970. */
-  on?: { stage: string; milestone: string; since: number } & Pick<Report, 'problem' | 'broken' | 'isOnBreak'>;
+  on?: { stage: string; milestone: string; since: number; problem?: FileProblem; broken?: string; isOnBreak?: true };
   /** Whether the board did not respond to the last report. */
   saidThatItIsSilent?: boolean;
 }

@@ -3,14 +3,14 @@ import { execFile } from 'node:child_process';
 import { appendFileSync, cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { promisify } from 'node:util';
-import { openBoard } from '@weekend/progress-board/server';
 import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { progressFile } from '@weekend/workshop/workspace/learner-store';
+import { identifyFolder, isCopied, readMembership, type SavedMembership } from '@weekend/workshop/workspace/membership';
 import { expect, onTestFinished, test } from 'vitest';
+import { openBoard } from '../server.ts';
 import { curriculum } from './curriculum.ts';
-import { identifyFolder, isCopied, readMembership, type SavedMembership } from './membership.ts';
 
 test('a student who joins in the middle of a later stage is reported in that stage', async () => {
   const folder = copyRepository();

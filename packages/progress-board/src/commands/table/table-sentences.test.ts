@@ -1,7 +1,8 @@
 /** Tests what the terminal of a table says about waiting and about lines. */
-import type { Round } from '@weekend/progress-board/table/seat';
+
 import { listedLines } from '@weekend/raft/deploy-table';
 import { expect, test } from 'vitest';
+import type { Round } from '../../table/seat.ts';
 import { describeLines, describeRole } from './table-sentences.ts';
 
 const status = {

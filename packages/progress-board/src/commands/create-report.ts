@@ -1,6 +1,5 @@
 /** Turns the saved progress into a report for the board. */
 
-import type { FileProblem, Report } from '@weekend/progress-board/member';
 import { byCourseOrder, partOf } from '@weekend/workshop/course-table';
 import { goalOf, isEnding, type NextStep } from '@weekend/workshop/learner/next-step';
 import type { SavedGrade } from '@weekend/workshop/learner/saved-grade';
@@ -20,8 +19,9 @@ import { findStage, type Stage } from '@weekend/workshop/stages';
 import { hasFunctions } from '@weekend/workshop/step-position';
 import { stepOf } from '@weekend/workshop/steps';
 import { readStepOutlines, readTask } from '@weekend/workshop/task';
+import type { FileProblem, SavedMembership } from '@weekend/workshop/workspace/membership';
 import type { StageStatus } from '@weekend/workshop/workspace/stage-progress';
-import type { SavedMembership } from './membership.ts';
+import type { Report } from '../member.ts';
 
 type Place = Omit<NonNullable<SavedMembership['on']>, 'since'>;
 

@@ -3,7 +3,6 @@ import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import { type Board, type BoardAddress, BoardIsRunning, openBoard } from '@weekend/progress-board/server';
 import { UserError } from '@weekend/system/errors';
 import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
 import { root } from '@weekend/system/paths';
@@ -12,6 +11,7 @@ import { interruptible } from '@weekend/system/terminal/interrupts';
 import { print } from '@weekend/system/terminal/output';
 import { colorize, wrapText } from '@weekend/system/terminal/text';
 import { loadCourse } from '@weekend/workshop/marks/course';
+import { type Board, type BoardAddress, BoardIsRunning, openBoard } from '../server.ts';
 import { curriculum } from './curriculum.ts';
 
 export interface BoardCommandOptions {

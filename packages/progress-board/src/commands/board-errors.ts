@@ -1,6 +1,6 @@
 /** Translates the errors of the progress board. */
 import { t } from '@weekend/messages/t';
-import type { BoardError } from '@weekend/progress-board/member';
+import type { BoardError } from '../member.ts';
 
 /** Returns the board's English message if the id is missing or unknown, because the board may run another release. */
 export function translateBoardError({ reason, message }: BoardError): string {

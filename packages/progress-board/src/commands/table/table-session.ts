@@ -1,11 +1,12 @@
 /** Runs a student's node in each round of a table, and prints what happens to it. */
+
 import { readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import type { Membership } from '@weekend/progress-board/member';
-import { nodeId, type Round, type SeatEvent, TableSeat, toOneLine } from '@weekend/progress-board/table/seat';
 import { print } from '@weekend/system/terminal/output';
 import { colorize, stripControlCharacters, wrapText } from '@weekend/system/terminal/text';
+import type { Membership } from '@weekend/workshop/workspace/membership';
+import { nodeId, type Round, type SeatEvent, TableSeat, toOneLine } from '../../table/seat.ts';
 import { chooseTableFiles, type TableFile } from './entry-check.ts';
 import { sendLine } from './send-line.ts';
 import { type NodeStatus, TableNode } from './table-node.ts';

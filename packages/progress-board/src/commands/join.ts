@@ -1,13 +1,11 @@
 /** Runs `weekend join` and `weekend leave`, with which students start and stop sharing their progress. */
 
 import { t } from '@weekend/messages/t';
-import { BoardError, join, maxNameLength, parseInvitation, parseName } from '@weekend/progress-board/member';
 import { UserError } from '@weekend/system/errors';
 import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { print } from '@weekend/system/terminal/output';
 import { wrapText } from '@weekend/system/terminal/text';
-import { translateBoardError } from './board-errors.ts';
 import {
   endMembership,
   identifyFolder,
@@ -15,7 +13,9 @@ import {
   readMembership,
   type SavedMembership,
   saveMembership,
-} from './membership.ts';
+} from '@weekend/workshop/workspace/membership';
+import { BoardError, join, maxNameLength, parseInvitation, parseName } from '../member.ts';
+import { translateBoardError } from './board-errors.ts';
 import { reportProgress } from './report-progress.ts';
 
 export async function joinBoard(text: string, { name }: { name: string }): Promise<ExitCode> {

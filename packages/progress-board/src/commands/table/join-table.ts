@@ -7,7 +7,6 @@ import { parseNumber } from '@weekend/cluster/parse-arguments';
 import { checkLevelDb } from '@weekend/cluster/process/level-db';
 import { t } from '@weekend/messages/t';
 import { freePort } from '@weekend/process/free-ports';
-import { type SeatRefusal, tableLimits } from '@weekend/progress-board/table/seat';
 import { UserError } from '@weekend/system/errors';
 import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
 import { tryLock } from '@weekend/system/files/file-lock';
@@ -15,8 +14,9 @@ import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { interruptible } from '@weekend/system/terminal/interrupts';
 import { print } from '@weekend/system/terminal/output';
 import { wrapText } from '@weekend/system/terminal/text';
+import { readMembership, warnIfCopied } from '@weekend/workshop/workspace/membership';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { readMembership, warnIfCopied } from '../membership.ts';
+import { type SeatRefusal, tableLimits } from '../../table/seat.ts';
 import { TableSession } from './table-session.ts';
 
 const updateMs = 250;

@@ -3,9 +3,9 @@ import type { ChildProcess } from 'node:child_process';
 import { keyVariable, type NodeSettings, nodeMain, toFlags } from '@weekend/cluster/config/node-settings';
 import { environmentWithCache } from '@weekend/cluster/process/controlled-process';
 import { loaderOptions, nodeOptions } from '@weekend/cluster/process/node-options';
-import { type NodeView, toOneLine } from '@weekend/progress-board/table/seat';
 import { root } from '@weekend/system/paths';
 import { startProgram } from '@weekend/system/programs';
+import { type NodeView, toOneLine } from '../../table/seat.ts';
 
 export type NodeStatus = Omit<NodeView, 'ownStages'> & {
   leader: string | null;
