@@ -4,9 +4,9 @@ import { bench } from '@weekend/cluster/bench/bench';
 import { benchWatch } from '@weekend/cluster/bench/watch-bench';
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/system/exit-codes';
+import { parsePositiveNumber } from '@weekend/system/terminal/parse-number';
 import type { Command } from 'commander';
 import { flagRules } from '../program/flag-rules.ts';
-import { parsePositiveNumber } from '../program/usage-error.ts';
 import { type BenchGradeOptions, benchGrade } from './grade-times.ts';
 
 /** Defines the subcommands of `weekend bench`. Each of them calls `end` with its exit code. */

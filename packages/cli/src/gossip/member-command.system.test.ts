@@ -1,8 +1,9 @@
 /** Tests that the commands which `weekend gossip` advises reach the right member. */
+
+import { formatMemberCommand } from '@weekend/serf/commands/member-command';
 import { expect, test } from 'vitest';
 import { runInProcess } from '../../testing/run-in-process.ts';
 import { startStudent } from '../../testing/serf-cluster.ts';
-import { formatMemberCommand } from './member-command.ts';
 
 test('each command that a member with another name advises works', async () => {
   const name = `ada-${process.pid}`;

@@ -4,11 +4,11 @@ import { randomBytes } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type ClusterView, type SerfAgent, SerfMember } from '@weekend/serf';
+import { askMember } from '@weekend/serf/commands/control';
+import { gossipLineup, loadGossip } from '@weekend/serf/commands/load-protocol';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { freeAddress, startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
-import { askMember } from './control.ts';
-import { gossipLineup, loadGossip } from './load-protocol.ts';
 
 /**
  * Starts a member that reports which members are suspected. Serf's agents do not report this: they list a suspected

@@ -10,7 +10,7 @@ import { readWrongFile } from './wrong-file.ts';
 const rows = Object.values(rowsByCommand).flat();
 const texts: Record<string, string> = en;
 
-const source = globSync('packages/{cluster/src/scenarios/*,cli/src/gossip/scenario*,cli/src/try/experiments/*}.ts', {
+const source = globSync('packages/{cluster/src/scenarios/*,serf/src/commands/scenario*,cli/src/try/experiments/*}.ts', {
   cwd: root,
 })
   .filter((file) => !file.endsWith('.test.ts'))

@@ -7,9 +7,9 @@ import { ControlledProcess, waitFor } from '@weekend/cluster/process/controlled-
 import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { formatHostPort, type HostPort } from '@weekend/process';
-import type { ClusterView } from '@weekend/serf';
 import { root } from '@weekend/system/paths';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import type { ClusterView } from '../index.ts';
 import { askMember, type ControlRequest } from './control.ts';
 
 export interface StudentOptions {

@@ -1,8 +1,8 @@
 /** Defines the commands of `weekend gossip`. */
 import { t } from '@weekend/messages/t';
 import type { ExitCode } from '@weekend/system/exit-codes';
+import { parsePositiveNumber } from '@weekend/system/terminal/parse-number';
 import type { Command } from 'commander';
-import { parsePositiveNumber } from '../program/usage-error.ts';
 import { defaultName } from './member-command.ts';
 import { scenarios } from './scenarios.ts';
 

@@ -4,7 +4,7 @@
  */
 import { t } from '@weekend/messages/t';
 import type { HostPort } from '@weekend/process';
-import { SerfAgent, SerfMember } from '@weekend/serf';
+import { SerfAgent, SerfMember } from '../index.ts';
 import { gossipLineup, loadGossip } from './load-protocol.ts';
 
 export interface Peer {

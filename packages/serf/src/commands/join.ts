@@ -2,13 +2,13 @@
 
 import { t } from '@weekend/messages/t';
 import { formatHostPort, StartError } from '@weekend/process';
-import { type ClusterView, type MemberOptions, SerfMember } from '@weekend/serf';
 import { UserError } from '@weekend/system/errors';
 import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
 import { interruptible } from '@weekend/system/terminal/interrupts';
 import { print, printWarning } from '@weekend/system/terminal/output';
 import { colorize, stripControlCharacters } from '@weekend/system/terminal/text';
 import { formatLineup } from '@weekend/workshop/describe-lineup';
+import { type ClusterView, type MemberOptions, SerfMember } from '../index.ts';
 import { isHiddenFrom, parseListen, parseName, parseSeed, readKey } from './arguments.ts';
 import { type ControlRequest, isRunning, serveControl } from './control.ts';
 import { gossipLineup, type LoadedStages, loadGossip } from './load-protocol.ts';

@@ -1,11 +1,11 @@
 /** Runs the commands that send a request to a running member: `weekend gossip members`, `event`, `rtt` and `leave`. */
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
-import { type ClusterView, eventSize, maxEventSize } from '@weekend/serf';
 import { UserError } from '@weekend/system/errors';
 import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
 import { print, printJson } from '@weekend/system/terminal/output';
 import { colorize, displayWidth, stripControlCharacters } from '@weekend/system/terminal/text';
+import { type ClusterView, eventSize, maxEventSize } from '../index.ts';
 import { parseName } from './arguments.ts';
 import { askMember, type ControlRequest } from './control.ts';
 import { formatMemberCommand } from './member-command.ts';

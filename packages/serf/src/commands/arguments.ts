@@ -3,9 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { isIPv4 } from 'node:net';
 import { t } from '@weekend/messages/t';
 import { type HostPort, parseHostPort } from '@weekend/process';
-import { isUsableName } from '@weekend/serf';
 import { UserError } from '@weekend/system/errors';
 import { requireSize } from '@weekend/system/format-size';
+import { isUsableName } from '../index.ts';
 
 export function parseSeed(text: string, attempt: string): HostPort {
   const seed = parseHostPort(text);
