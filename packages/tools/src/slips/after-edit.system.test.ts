@@ -4,13 +4,13 @@ import { readFileSync } from 'node:fs';
 import { firstScreen } from '@weekend/cli/first-screen';
 import { formatOwnGrade, gradeOfOutcomes } from '@weekend/cli/last-screen';
 import type { Outcome } from '@weekend/grading';
-import { type Edit, editedFileUrl } from '@weekend/mutation-tests/edited-file';
-import { Pool } from '@weekend/mutation-tests/pool';
 import { checkpointFile, checkpointFiles, mainPathStages, type Stage } from '@weekend/workshop/stages';
 import { applyStart, openStart, type SavedStart, startAfterGrade } from '@weekend/workshop/step-start';
 import { readTask } from '@weekend/workshop/task';
 import { renameVariable } from '@weekend/workshop/testing/code-edits';
 import { afterAll, expect, test } from 'vitest';
+import { type Edit, editedFileUrl } from '../mutation-tests/edited-file.ts';
+import { Pool } from '../mutation-tests/pool.ts';
 import { listSlips } from './list-slips.ts';
 
 const pool = new Pool(1);

@@ -1,11 +1,11 @@
 /** Lists the slips of a stage: each change of one line that a step adds to its checkpoint. */
 import { hash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
-import type { Edit } from '@weekend/mutation-tests/edited-file';
-import { generateMutants } from '@weekend/mutation-tests/mutate';
 import { checkpointFiles, type Stage } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { diffArrays } from 'diff';
+import type { Edit } from '../mutation-tests/edited-file.ts';
+import { generateMutants } from '../mutation-tests/mutate.ts';
 
 export interface Slip {
   stage: Stage;

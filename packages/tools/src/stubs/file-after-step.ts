@@ -4,7 +4,7 @@
  * - `// step 3`: step 3 adds the next function, statement or property. Step 0 is the stub.
  * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
  */
-import { walk } from '@weekend/mutation-tests/syntax';
+
 import { withoutComments } from '@weekend/workshop/code/tokens';
 import {
   type ExportNamedDeclaration,
@@ -14,6 +14,7 @@ import {
   parseSync,
   type Statement,
 } from 'oxc-parser';
+import { walk } from '../mutation-tests/syntax.ts';
 
 const stepComment = /^ *\/\/ step (\d+)(?:(?: to (\d+))? only: (.*))?\n/gm;
 

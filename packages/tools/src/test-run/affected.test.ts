@@ -19,7 +19,9 @@ test('a change in the simulator selects the mutants, which depend on it indirect
   expect(select(['packages/simulator'], ['packages/grading', 'solutions/03-election'])).toContain(
     'solutions/03-election/election.system.test.ts',
   );
-  expect(select(['packages/explorer'], ['packages/mutation-tests']).join()).toContain('generated-mutants.system');
+  expect(select(['packages/explorer'], ['packages/grading', 'packages/tools']).join()).toContain(
+    'generated-mutants.system',
+  );
 });
 
 test('a changed package runs its tests with Docker too', () => {

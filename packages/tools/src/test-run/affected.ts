@@ -52,7 +52,7 @@ export function isSelected(file: string, { changed, affected, hasChangedPage }: 
   const command = upperLayers.flatMap(({ members }) => members).find(({ name }) => folder === `packages/${name}`);
   return (
     kind === 'quick' ||
-    kind === 'solutions' ||
+    (kind === 'solutions' && affected.includes('packages/grading')) ||
     !command ||
     command.uses.some((name) => changed.includes(`packages/${name}`))
   );
@@ -62,7 +62,7 @@ const pageReaders: readonly string[] = ['packages/book', 'packages/tools'];
 
 /** Returns whether a test finds solutions by their path. Turbo does not see this dependency. */
 const readsSolutions = (file: string): boolean =>
-  file.startsWith('packages/mutation-tests/') ||
+  file.startsWith('packages/tools/src/mutation-tests/') ||
   /\bsolutions['/]|findMutants|findVariants|referenceFile/.test(readFileSync(join(root, file), 'utf8'));
 
 function listPackages(filters: readonly string[]): string[] {

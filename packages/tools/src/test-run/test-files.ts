@@ -22,6 +22,6 @@ export function kindOfTest(file: string): TestKind {
   if (!file.endsWith('.system.test.ts')) return 'quick';
   if (file.includes('/e2e/')) return 'browser';
   if (file.endsWith('.docker.system.test.ts')) return 'docker';
-  if (/^(solutions|packages\/mutation-tests)\//.test(file)) return 'solutions';
+  if (/^(solutions|packages\/tools\/src\/mutation-tests)\//.test(file)) return 'solutions';
   return waiting.test(file) ? 'waiting' : 'system';
 }

@@ -83,7 +83,7 @@ test('an edited file can import its neighbours, and its endless loops are stoppe
 });
 
 test('a run with thousands of elections gets its report', { timeout: 400_000 }, async () => {
-  const mutant = '../../../solutions/03-election/mutants/majority/one-no-starts-another-election.ts';
+  const mutant = '../../../../solutions/03-election/mutants/majority/one-no-starts-another-election.ts';
   const [verdict] = await pool.run({
     ...job(new URL(mutant, import.meta.url).href),
     milestones: ['elects-and-stays'],

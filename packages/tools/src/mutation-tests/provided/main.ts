@@ -10,7 +10,7 @@ import type { Batch } from './mutants.suite.ts';
 
 const usage = `Usage: npm run mutants:provided -- [PART OF A PATH]…
 
-Runs mutants of the files in packages/mutation-tests/provided.yaml against the tests that it names. A file runs again only if it or
+Runs mutants of the files in packages/tools/src/mutation-tests/provided/provided.yaml against the tests that it names. A file runs again only if it or
 one of its tests has changed. Exit code 0 if each survivor is listed there as harmless, otherwise 1.`;
 
 const root = inPackages('..');

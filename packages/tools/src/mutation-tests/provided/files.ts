@@ -12,11 +12,11 @@ export interface ProvidedFile {
   harmless?: Readonly<Record<string, readonly string[]>>;
 }
 
-export const inPackages = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
+export const inPackages = (path: string): string => fileURLToPath(new URL(`../../../../${path}`, import.meta.url));
 
 /** The keys are paths from the folder `packages`. */
 export const providedFiles: Readonly<Record<string, ProvidedFile>> = parse(
-  readFileSync(inPackages('mutation-tests/provided.yaml'), 'utf8'),
+  readFileSync(new URL('./provided.yaml', import.meta.url), 'utf8'),
 );
 
 /** Returns the survivors without a reason, and the listed ids that match no survivor. */

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { listFolder } from '@weekend/grading/list-folder';
 import * as grading from '@weekend/grading/stages';
 
-const root = join(import.meta.dirname, '../../../solutions');
+const root = join(import.meta.dirname, '../../../../solutions');
 
 export interface Stage {
   /** The stage's name, for example `election`. */
