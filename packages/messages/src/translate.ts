@@ -1,6 +1,6 @@
 /** Turns the encoded texts of a grade into sentences: problems that prevent grading, and lines of a trace. */
 import { eventTexts } from '@weekend/grading/texts';
-import { decodeText } from '@weekend/protocol/encoded-text';
+import { renderText } from '@weekend/protocol/encoded-text';
 import type { Translation } from './catalogue.ts';
 import { problems as en } from './en/problems.ts';
 import { problems as ja } from './ja/problems.ts';
@@ -16,4 +16,4 @@ const templates: Record<Language, Record<string, string>> = {
   },
 };
 
-export const translate = (text: string): string => decodeText(text, templates[language()]);
+export const translate = (text: string): string => renderText(text, templates[language()]);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { decodeText, encodeText } from './encoded-text.ts';
+import { encodeText, renderText } from './encoded-text.ts';
 
 const templates = { at: '{ms} ms: {event}', sent: 'sent {value}' };
 
@@ -7,6 +7,6 @@ test('every combination of special characters stays unchanged as the value of a 
   const parts = ['', '⟦', '⟧', '"', '\\', '\\u27e6', '{ms}', '$&', '\n', 'null', '["toString",{}]', '["at"]'];
   for (const value of parts.flatMap((a) => parts.flatMap((b) => parts.map((c) => a + b + c)))) {
     const text = encodeText('at', { ms: 5, event: encodeText('sent', { value }) });
-    expect(decodeText(`> ${text}`, templates)).toBe(`> 5 ms: sent ${value}`);
+    expect(renderText(`> ${text}`, templates)).toBe(`> 5 ms: sent ${value}`);
   }
 });

@@ -22,12 +22,12 @@ export function parseText(text: string): { id: string; values: Values } | undefi
 }
 
 /** Replaces each encoded text by its template, in which `{name}` stands for a value. Leaves unknown ids unchanged. */
-export function decodeText(text: string, templates: Readonly<Record<string, string>>, depth = maxDepth): string {
+export function renderText(text: string, templates: Readonly<Record<string, string>>, depth = maxDepth): string {
   if (depth === 0) return text;
   return text.replaceAll(/⟦([^⟦⟧]*)⟧/g, (whole, json: string) => {
     try {
       const [id, values] = JSON.parse(json) as [string, Values];
-      const fill = (_: string, name: string): string => decodeText(String(values[name]), templates, depth - 1);
+      const fill = (_: string, name: string): string => renderText(String(values[name]), templates, depth - 1);
       return templates[id]?.replaceAll(/\{(\w+)\}/g, fill) ?? whole;
     } catch {
       // The brackets are part of a student's data.

@@ -1,4 +1,4 @@
-import { decodeText } from '@weekend/protocol/encoded-text';
+import { renderText } from '@weekend/protocol/encoded-text';
 import { expect, test } from 'vitest';
 import type { StoreEvent } from './simulated-store.ts';
 import { events } from './texts/events.en.ts';
@@ -13,7 +13,7 @@ const put = (key: string, batch: number): StoreEvent => ({
 const synced = (batch: number, covers: number): StoreEvent => ({ kind: 'synced', batch, covers });
 
 const sentencesOf = (...tape: StoreEvent[]): string[] =>
-  formatTape(tape).flatMap(({ sentence }) => (sentence ? decodeText(sentence, events) : []));
+  formatTape(tape).flatMap(({ sentence }) => (sentence ? renderText(sentence, events) : []));
 
 test('a write and its sync are one sentence, and a sync without a write is left out', () => {
   expect(sentencesOf(synced(1, 0), put('a', 2), synced(2, 2))).toEqual(['Your code writes the key "a" with a sync']);

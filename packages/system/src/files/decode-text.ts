@@ -18,4 +18,4 @@ export function detectEncoding(bytes: Uint8Array, encodings: readonly string[]):
 }
 
 /** A byte-order mark takes precedence over `encoding`. The default is UTF-8. */
-export const decodeText: (bytes: Uint8Array, encoding?: string) => string = legacyHookDecode;
+export const decodeBytes: (bytes: Uint8Array, encoding?: string) => string = legacyHookDecode;

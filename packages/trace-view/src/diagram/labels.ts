@@ -1,5 +1,5 @@
 /** The short texts that only the diagram has. The words for messages, events and nodes are those of the terminal. */
-import { decodeText, encodeText } from '@weekend/protocol/encoded-text';
+import { encodeText, renderText } from '@weekend/protocol/encoded-text';
 import { type Language, type Values, wordTemplates } from '../words/templates.ts';
 
 const en = {
@@ -57,4 +57,4 @@ const templates = { en: { ...wordTemplates.en, ...en }, ja: { ...wordTemplates.j
 /** Returns an encoded text, so that a stored layout can be drawn in each language. */
 export const label = (id: keyof typeof en, values?: Values): string => encodeText(id, values);
 
-export const decodeLabel = (encoded: string, language: Language): string => decodeText(encoded, templates[language]);
+export const decodeLabel = (encoded: string, language: Language): string => renderText(encoded, templates[language]);

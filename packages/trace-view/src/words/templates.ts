@@ -1,5 +1,5 @@
 /** Encodes the plain words as ids with values, so that the program that displays them can choose the language. */
-import { decodeText, encodeText } from '@weekend/protocol/encoded-text';
+import { encodeText, renderText } from '@weekend/protocol/encoded-text';
 import type { Language } from '@weekend/protocol/language';
 import * as en from './en.ts';
 import * as ja from './ja.ts';
@@ -17,7 +17,7 @@ const templatesOf = ({ messages, phrases }: typeof ja): Record<string, string> =
     ]),
   ]);
 
-/** The templates for `decodeText`. */
+/** The templates for `renderText`. */
 export const wordTemplates: Readonly<Record<Language, Record<string, string>>> = {
   en: templatesOf(en),
   ja: templatesOf(ja),
@@ -26,7 +26,7 @@ export const wordTemplates: Readonly<Record<Language, Record<string, string>>> =
 export const phrase = (id: keyof typeof en.phrases, values?: Values): string => encodeText(`run ${id}`, values);
 
 export const decodeWords = (encoded: string, language: Language): string =>
-  decodeText(encoded, wordTemplates[language]);
+  renderText(encoded, wordTemplates[language]);
 
 /** Returns a value as JSON, so that an empty string is visible. Cuts a long value. */
 export function formatValue(value: unknown): string {

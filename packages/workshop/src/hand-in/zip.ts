@@ -56,10 +56,10 @@ async function chooseNameDecoder(files: readonly ZipEntry[]): Promise<(entry: Zi
   const names = new Set(parts.filter((part) => /\P{ASCII}/u.test(part)));
   if (names.size === 0) return standardNameOf;
 
-  const { decodeText, detectEncoding, zipEncodings } = await import('@weekend/system/files/decode-text');
+  const { decodeBytes, detectEncoding, zipEncodings } = await import('@weekend/system/files/decode-text');
   const encoding = detectEncoding(Buffer.from([...names].join('\n'), 'latin1'), zipEncodings) ?? 'cp437';
   return (entry) => {
     const isStandard = hasUnicodeName(entry) || encoding === 'cp437';
-    return (isStandard ? standardNameOf(entry) : decodeText(entry.fileNameRaw, encoding)).replaceAll('\\', '/');
+    return (isStandard ? standardNameOf(entry) : decodeBytes(entry.fileNameRaw, encoding)).replaceAll('\\', '/');
   };
 }
