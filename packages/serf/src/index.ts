@@ -4,4 +4,4 @@ export { eventSize, maxEventSize } from './event-fields.ts';
 export { LineLog } from './line-log.ts';
 export { type MemberOptions, SerfMember } from './member.ts';
 export { SerfAgent } from './serf-agent.ts';
-export type { ClusterView, MemberView } from './view.ts';
+export type { ClusterView } from './view.ts';

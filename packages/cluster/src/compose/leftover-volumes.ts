@@ -11,7 +11,7 @@ import { composeNames, nodeNames, volumeOf } from './names.ts';
 import { projectNames } from './project-name.ts';
 
 /** Returns the volumes of `nodes` that a file with `count` nodes does not name. */
-export const volumesBeyond = (count: number, nodes: readonly string[], project: string): string[] =>
+const volumesBeyond = (count: number, nodes: readonly string[], project: string): string[] =>
   nodes
     .filter((id) => !nodeNames(count).includes(id))
     .map((id) => `${project}_${volumeOf(id)}`)
