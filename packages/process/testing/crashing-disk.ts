@@ -68,8 +68,7 @@ export class CrashingDisk {
     rm: (path: string) => this.#run(() => this.#names.delete(path)),
     open: (path: string, flags: string) =>
       this.#run(() => {
-        if (flags === 'r')
-          return { sync: () => this.#run(() => this.#syncFolder(path)), [Symbol.asyncDispose]: async () => {} };
+        if (flags === 'r') return { sync: () => this.#run(() => this.#syncFolder(path)), close: async () => {} };
         return this.#handleOf((flags === 'a' && this.#names.get(path)) || this.#create(path));
       }),
   };
@@ -113,7 +112,7 @@ export class CrashingDisk {
           if (append(bytes) < bytes.length) throw systemError('ENOSPC');
         }),
       datasync: () => this.#run(() => (inode.synced = inode.content.length)),
-      [Symbol.asyncDispose]: async () => {},
+      close: async () => {},
     };
   }
 

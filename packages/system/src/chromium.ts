@@ -1,10 +1,9 @@
 /** Finds and runs an installed Chromium or Chrome, which prints the slides and takes the screenshots. Downloads nothing. */
-
 import { execFile } from 'node:child_process';
-import { accessSync, constants } from 'node:fs';
+import { accessSync, constants, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
-import { createTemporaryFolder } from './files/temporary-folder.ts';
 
 /** The headless shell comes first, because it needs less processor time. */
 const browserNames = [
@@ -36,9 +35,13 @@ export const noChromium =
 
 /** Runs the browser without a window. */
 export async function chromium(program: string, args: readonly string[]): Promise<void> {
-  using profile = createTemporaryFolder('weekend-book-');
+  const profile = mkdtempSync(join(tmpdir(), 'weekend-book-'));
   const quiet = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-background-networking', '--hide-scrollbars'];
-  await promisify(execFile)(program, [...quiet, `--user-data-dir=${profile.path}`, ...args], { timeout: 120_000 });
+  try {
+    await promisify(execFile)(program, [...quiet, `--user-data-dir=${profile}`, ...args], { timeout: 120_000 });
+  } finally {
+    rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
+  }
 }
 
 function isProgram(path: string): boolean {

@@ -9,6 +9,7 @@ import type { Lineup } from '@weekend/workshop/lineup';
 import { startEtcd } from './etcd.ts';
 import { type FailOvers, type Measured, measureFailOvers, measureLoads } from './measure.ts';
 import { startRaftWeekend } from './raft-weekend-store.ts';
+import type { Store } from './store.ts';
 
 export interface Comparison {
   nodes: number;
@@ -42,22 +43,32 @@ export async function compare(nodes: number, options: CompareOptions): Promise<C
   };
   // A cluster of fewer than three nodes cannot elect a new leader after a failure.
   const times = nodes < 3 ? 0 : options.failOvers;
+  const failOvers = (store: Store) => measureFailOvers(store, times, report);
   const dataFolder = join(options.home, 'etcd');
 
-  await using ours = await startRaftWeekend(nodes, options.lineup);
-  async function measureWithEtcd(): Promise<Measured[][]> {
+  return withStore(startRaftWeekend(nodes, options.lineup), async (ours) => {
     // The workloads run with etcd's default timeouts, which are longer than ours, so that no election interrupts them. The
     // fail-over test uses the same timeouts as our cluster.
-    await using etcd = await startEtcd(dataFolder, nodes, 'own');
-    return await measureLoads([ours, etcd], measured, report);
+    const [loads = [], etcdLoads] = withEtcd
+      ? await withStore(startEtcd(dataFolder, nodes, 'own'), (etcd) => measureLoads([ours, etcd], measured, report))
+      : await measureLoads([ours], measured, report);
+    const comparison: Comparison = { nodes, ours: { loads } };
+    if (etcdLoads) comparison.etcd = { loads: etcdLoads };
+    if (times === 0) return comparison;
+    comparison.ours.failOvers = await failOvers(ours);
+    if (comparison.etcd) comparison.etcd.failOvers = await withStore(startEtcd(dataFolder, nodes, 'equal'), failOvers);
+    return comparison;
+  });
+}
+
+export async function withStore<S extends Pick<Store, 'down'>, T>(
+  starting: Promise<S>,
+  task: (store: S) => Promise<T>,
+): Promise<T> {
+  const store = await starting;
+  try {
+    return await task(store);
+  } finally {
+    await store.down();
   }
-  const [loads = [], etcdLoads] = await (withEtcd ? measureWithEtcd() : measureLoads([ours], measured, report));
-  const comparison: Comparison = { nodes, ours: { loads } };
-  if (etcdLoads) comparison.etcd = { loads: etcdLoads };
-  if (times === 0) return comparison;
-  comparison.ours.failOvers = await measureFailOvers(ours, times, report);
-  if (!comparison.etcd) return comparison;
-  await using etcd = await startEtcd(dataFolder, nodes, 'equal');
-  comparison.etcd.failOvers = await measureFailOvers(etcd, times, report);
-  return comparison;
 }

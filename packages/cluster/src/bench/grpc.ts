@@ -5,7 +5,7 @@
  */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { lengthPrefixed } from './protobuf.ts';
+import { concat, lengthPrefixed } from './protobuf.ts';
 
 const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 const frameHeader = 9;
@@ -89,7 +89,7 @@ export class GrpcConnection {
     this.#scheduled = true;
     setImmediate(() => {
       this.#scheduled = false;
-      this.#socket.write(Buffer.concat(this.#outgoing));
+      this.#socket.write(concat(this.#outgoing));
       this.#outgoing = [];
     });
   }

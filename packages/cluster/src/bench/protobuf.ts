@@ -45,6 +45,9 @@ export function lengthPrefixed(message: Buffer): Buffer {
   return bytes;
 }
 
+export const concat = (parts: readonly Buffer[]): Buffer =>
+  parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts);
+
 function varint(value: number): Buffer {
   const bytes: number[] = [];
   let rest = value;

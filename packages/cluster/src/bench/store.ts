@@ -1,6 +1,6 @@
 /** The interface of a cluster that can be measured: ours or etcd. */
 
-export interface Store extends AsyncDisposable {
+export interface Store {
   name: string;
   put(key: string, value: string): Promise<unknown>;
   /**
@@ -14,4 +14,5 @@ export interface Store extends AsyncDisposable {
    * for it.
    */
   failOver(): Promise<number>;
+  down(): Promise<void>;
 }

@@ -3,12 +3,13 @@ import { on } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { ReadStream } from 'node:tty';
 
-interface HiddenInput extends Disposable {
+export interface HiddenInput {
   /**
    * Shows a question and returns the line that the user enters. Returns `undefined` after the last line, or if the user
    * pressed Ctrl-C or Ctrl-D.
    */
   readSecret(question: string): Promise<string | undefined>;
+  close(): void;
 }
 
 export const hiddenInput = (): HiddenInput => (process.stdin.isTTY ? terminalInput(process.stdin) : pipedInput());
@@ -23,7 +24,7 @@ function pipedInput(): HiddenInput {
         if (done || value.trim()) return value;
       }
     },
-    [Symbol.dispose]: () => reader.close(),
+    close: () => reader.close(),
   };
 }
 
@@ -38,7 +39,7 @@ function terminalInput(terminal: ReadStream): HiddenInput {
       process.stdout.write('\n');
       return line;
     },
-    [Symbol.dispose]: () => terminal.setRawMode(false).pause(),
+    close: () => terminal.setRawMode(false).pause(),
   };
 }
 

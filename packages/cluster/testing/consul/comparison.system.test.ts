@@ -16,7 +16,7 @@ const requestsPerSeed = 250;
 const seedCount = Math.ceil(Number(process.env.COMPARED_REQUESTS ?? 500) / requestsPerSeed);
 
 let consul: HttpCluster | undefined;
-afterAll(() => consul?.[Symbol.asyncDispose]());
+afterAll(() => consul?.down());
 
 type SendToBoth = (line: RequestLine, ignored?: Ignored) => Promise<[ours: Observed, consul: Observed]>;
 

@@ -2,12 +2,11 @@
  * Stores the chunks of a snapshot as files in the node's data folder. LevelDB would copy such large values several times while
  * it sorts them, and delay other writes meanwhile.
  */
-import { open } from 'node:fs/promises';
 import { join } from 'node:path';
 import { crc32 } from 'node:zlib';
 import type { ChunkStore, ClearableStore } from '@weekend/log-store';
 import { NumberedFiles } from './numbered-files.ts';
-import { syncFolder } from './open-file.ts';
+import { syncFolder, withFile } from './open-file.ts';
 
 /** The length of the CRC-32 checksum at the beginning of each file. */
 const checksumLength = 4;
@@ -38,9 +37,10 @@ export class ChunkFiles implements ChunkStore {
 
   async write(number: number, chunk: string): Promise<void> {
     const bytes = Buffer.from(chunk);
-    await using file = await open(this.#files.pathOf(number), 'w');
-    await file.writeFile(Buffer.concat([checksumOf(bytes), bytes]));
-    await file.datasync();
+    await withFile(this.#files.pathOf(number), 'w', async (file) => {
+      await file.writeFile(Buffer.concat([checksumOf(bytes), bytes]));
+      await file.datasync();
+    });
     await syncFolder(this.#files.folder);
   }
 

@@ -5,13 +5,12 @@
  * Two rules protect a value from a crash. It is durable before the log store gets its place. Its file is deleted only after a save
  * without this place is durable.
  */
-import { open } from 'node:fs/promises';
 import { crc32 } from 'node:zlib';
 import type { CompactedLog, Saved } from '@weekend/log-store';
 import { type Changes, isTail } from '@weekend/protocol';
 import { attachText, detachTexts, type LongText, type Path } from '../long-texts.ts';
 import { NumberedFiles } from './numbered-files.ts';
-import { syncFolder } from './open-file.ts';
+import { syncFolder, withFile } from './open-file.ts';
 
 /** The size from which a file gets no further value. Only whole files are deleted. */
 const defaultFileSize = 8 * 1024 * 1024;
@@ -137,12 +136,13 @@ export class ValueFiles implements CompactedLog {
 
   async #write(group: Buffer[], file: number, isNew: boolean): Promise<void> {
     if (this.#waiting === group) this.#waiting = undefined;
-    await using handle = await open(this.#files.pathOf(file), 'a');
-    const { bytesWritten } = await handle.writev(group);
-    const isComplete = bytesWritten === group.reduce((sum, { length }) => sum + length, 0);
-    // On a full disk, `writev` writes only a part, and reports no error. `writeFile` then reports it.
-    if (!isComplete) await handle.writeFile(Buffer.concat(group).subarray(bytesWritten));
-    await handle.datasync();
+    await withFile(this.#files.pathOf(file), 'a', async (handle) => {
+      const { bytesWritten } = await handle.writev(group);
+      const isComplete = bytesWritten === group.reduce((sum, { length }) => sum + length, 0);
+      // On a full disk, `writev` writes only a part, and reports no error. `writeFile` then reports it.
+      if (!isComplete) await handle.writeFile(Buffer.concat(group).subarray(bytesWritten));
+      await handle.datasync();
+    });
     if (isNew) await syncFolder(this.#files.folder);
   }
 

@@ -34,12 +34,15 @@ export function tryLock(file: string, waitMs = 20): (() => void) | undefined {
 
 /** Returns whether a process holds the lock. Any number of processes can check this at the same time. */
 export function isLocked(file: string): boolean {
+  let database: DatabaseSync | undefined;
   try {
-    using database = openDatabase(file, { readOnly: true });
+    database = openDatabase(file, { readOnly: true });
     database.exec('PRAGMA schema_version');
     return false;
   } catch (error) {
     return codeOf(error) === busy;
+  } finally {
+    database?.close();
   }
 }
 

@@ -32,7 +32,7 @@ interface AgentSelf {
   Stats: { raft: { term: string } };
 }
 
-/** Starts the servers n1, n2 and so on. Disposing of the cluster removes `folder`. */
+/** Starts the servers n1, n2 and so on. `down` removes `folder`. */
 export async function startConsul(folder: string, count: number, signal: AbortSignal): Promise<HttpCluster> {
   mkdirSync(folder, { recursive: true });
   const basePort = await findFreePorts(3 * count, t('do-start-consul'));
@@ -51,7 +51,7 @@ export async function startConsul(folder: string, count: number, signal: AbortSi
       const self = (await (await fetch(`http://${host}:${port}/v1/agent/self`)).json()) as AgentSelf;
       return Number(self.Stats.raft.term);
     },
-    async [Symbol.asyncDispose]() {
+    async down() {
       await Promise.all(servers.filter(isRunning).map(({ child }) => child.kill('SIGKILL') && once(child, 'exit')));
       rmSync(folder, { recursive: true, force: true });
     },
