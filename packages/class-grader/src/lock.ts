@@ -5,9 +5,9 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
 import { tryLock } from '@weekend/system/files/file-lock';
 
-/** Locks the folder until the end of the `using` block, or of the process. */
-export function lock(out: string): Disposable {
+/** Locks the folder and returns a function that unlocks it. */
+export function lock(out: string): () => void {
   const release = tryLock(join(out, '.lock'));
   if (!release) throw new UserError(t('class-locked', { folder: out }));
-  return { [Symbol.dispose]: release };
+  return release;
 }
