@@ -96,3 +96,24 @@ test('a passed milestone lists a search that stopped at its budget, on request',
     stoppedSearches: [{ states: 20, runs: 0 }],
   });
 });
+
+test('reports the mistake if a run with fewer faults leaves a node stopped, and the test reads its state', () => {
+  const violation = trySeeds<Counter>({ seed: 1, seeds: 1 }, (seed, simulate) => {
+    const sim = simulate({
+      seed,
+      nodes,
+      plan: [
+        { at: 10, kind: 'crash', node: 'n1' },
+        { at: 20, kind: 'restart', node: 'n1' },
+        { at: 30, kind: 'heal' },
+      ],
+    });
+    const act = (): void => {
+      sim.run({ until: 40 });
+      const { count } = sim.state('n1') as Counter['State'];
+      if (count < 1_000) throw new CheckFailed('too small');
+    };
+    return { sim, act, story: formatAnyProtocol };
+  });
+  expect(violation?.message).toBe('too small');
+});

@@ -45,8 +45,8 @@ export function shrinkLivenessFailure<S extends Shape>(
       if (!failure || failureKind(failure) !== kind) return undefined;
     } catch (error) {
       if (error instanceof RunTooLong) budget.left -= maxTurns;
-      // The simulator throws a RangeError if the run needs a node that was left out.
-      else if (!(error instanceof RangeError)) throw error;
+      // The test needs a node that was left out (RangeError), or reads the state of a node whose restart was left out (TypeError).
+      else if (!(error instanceof RangeError || error instanceof TypeError)) throw error;
       return undefined;
     }
     best = instead;
