@@ -1,8 +1,8 @@
 /** Chooses the tests that run after a save, in watch mode and in an editor's continuous run. */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { isSameFile, root } from '@weekend/system/paths';
 import type { TestProject, Vitest } from 'vitest/node';
+import { isSameFile, root } from '../../system/src/paths.ts';
 import { isModule, listModules } from '../src/files/list-modules.ts';
 import { courseFileNames } from '../src/marks/course-file-names.ts';
 import { findExerciseFolder } from './exercise-folder.ts';
