@@ -1,6 +1,6 @@
 /** Lets a later milestone repeat tests of earlier ones with new inputs, without charging an earlier mistake again. */
 import { asMilestone } from '../../check.ts';
-import { type Failure, isUnwritten, type Options, tryTest } from '../../later-steps.ts';
+import { isUnwritten, type Options, type TestFailure, tryTest } from '../../later-steps.ts';
 import { StageError } from '../../stage-errors.ts';
 import type { MilestoneTest } from '../../suite.ts';
 
@@ -19,13 +19,13 @@ export function addRepeatedTests<Stage extends object, Id extends string>(
   /** The verdicts of each stage, so that a whole grade runs a milestone only once. */
   const verdicts = new WeakMap<Stage, Record<string, Verdict>>();
 
-  async function findFailure(id: Id, stage: Stage, options: Options): Promise<Failure | undefined> {
+  async function findFailure(id: Id, stage: Stage, options: Options): Promise<TestFailure | undefined> {
     const failure = (await tryTest(tests[id], stage, options)) ?? (await findNewFailure(id, stage, options));
     verdicts.set(stage, { ...verdicts.get(stage), [keyOf(id, options)]: verdictOf(failure) });
     return failure;
   }
 
-  async function findNewFailure(id: Id, stage: Stage, options: Options): Promise<Failure | undefined> {
+  async function findNewFailure(id: Id, stage: Stage, options: Options): Promise<TestFailure | undefined> {
     const failure = repeated[id] && (await tryTest(repeated[id], stage, options));
     if (!failure || options[0].excusesNothing) return failure;
     for (const earlier of ids.slice(0, ids.indexOf(id)).filter((each) => points[each] >= points[id])) {
@@ -48,5 +48,5 @@ export function addRepeatedTests<Stage extends object, Id extends string>(
 
 const keyOf = (id: string, [{ seed, seeds }]: Options): string => `${id} ${seed} ${seeds}`;
 
-const verdictOf = (failure: Failure | undefined): Verdict =>
+const verdictOf = (failure: TestFailure | undefined): Verdict =>
   !failure ? 'passed' : isUnwritten(failure) ? 'unwritten' : 'failed';
