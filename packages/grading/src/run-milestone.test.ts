@@ -44,7 +44,7 @@ describe('the possible results of a milestone are distinguished', () => {
     error.stack = [
       'TypeError: x is undefined',
       '    at onRequestVote (file:///somewhere/exercises/03-election/election.ts:9:7)',
-      '    at onMessage (file:///somewhere/packages/raft/src/node.ts:30:3)',
+      '    at onMessage (file:///somewhere/packages/raft/src/figure-2.ts:30:3)',
       '    at node:internal/process/task_queues:95:5',
     ].join('\n');
     expect(await run(throws(error))).toEqual({

@@ -1,9 +1,9 @@
 /** Runs one extension of the rules alone, and records what it does. */
 import type { Address, World } from '@weekend/protocol';
+import { figure2 } from '../src/figure-2.ts';
 import type { Entry } from '../src/log.ts';
 import type { Members } from '../src/membership/configuration.ts';
 import type { AppendEntries, Message } from '../src/messages.ts';
-import { figure2 } from '../src/node.ts';
 import type { Extension, Node, Rules } from '../src/rules.ts';
 import type { Stages } from '../src/stages.ts';
 import { bootedState, type Leader, type Raft, type State } from '../src/state.ts';

@@ -498,14 +498,14 @@ raft/src/membership/membership-rules.ts:
     The same limit follows after each timer.:
       - "fire · swapped · if (timer !== 'heartbeat' || state.role.kind !== ' … ages, state, node.committedBefore); → limitCommitIndex(stages, state, node.committedBefo … ate.role.kind !== 'leader') return;"
 
-raft/src/node.ts:
-  tests: [raft/src/node-calls.test.ts, raft/src/node.test.ts]
+raft/src/figure-2.ts:
+  tests: [raft/src/figure-2-calls.test.ts, raft/src/figure-2.test.ts]
   harmless:
     "The condition only narrows a type: other values have no such field.":
       - "receive · clause · 'term' in message && message.term > state.currentTerm → message.term > state.currentTerm"
 
 raft/src/rules.ts:
-  tests: [raft/src/node-calls.test.ts, raft/src/node.test.ts]
+  tests: [raft/src/figure-2-calls.test.ts, raft/src/figure-2.test.ts]
 
 raft/src/runtime/check-quorum.ts:
   tests: [raft/src/runtime/check-quorum.test.ts]

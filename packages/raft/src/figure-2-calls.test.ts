@@ -2,8 +2,8 @@
 import { Turn } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { heartbeat, leader, logOf } from '../testing/test-node.ts';
+import { figure2 } from './figure-2.ts';
 import type { Message } from './messages.ts';
-import { figure2 } from './node.ts';
 import { type Node, noticeRole, proposing } from './rules.ts';
 import type { Stages } from './stages.ts';
 import { bootedState, type Raft, type State } from './state.ts';
