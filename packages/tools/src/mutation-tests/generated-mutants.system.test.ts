@@ -1,10 +1,10 @@
 /** Tests each suite with a sample of the mutants that are generated from its reference. The sample is always the same. */
 // @module-tag release
 
+import { builtInStages } from '@weekend/workshop/stages';
 import { afterAll, expect, test } from 'vitest';
 import { runGeneratedMutants } from './generated-mutants.ts';
 import { Pool } from './pool.ts';
-import { builtInStages } from './stages.ts';
 
 /** This test runs one in 96 generated mutants. `npm run mutants -- --machine` runs all of them. */
 const oneOf = 96;

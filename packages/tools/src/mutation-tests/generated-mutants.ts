@@ -4,11 +4,12 @@
  */
 import { crc32 } from 'node:zlib';
 import { defaultRandomOptions } from '@weekend/grading';
+import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { editedFileUrl } from './edited-file.ts';
 import { isFound } from './job.ts';
 import { type GeneratedMutant, generateMutants } from './mutate.ts';
 import type { Pool } from './pool.ts';
-import { equivalentMutants, filesOf, reference, type Stage } from './stages.ts';
+import { equivalentMutants, filesOf } from './solution-files.ts';
 
 export interface GeneratedMutantsReport {
   stage: string;
@@ -26,11 +27,11 @@ export async function runGeneratedMutants(stage: Stage, pool: Pool, oneOf = 1): 
   const all = filesOf(stage).flatMap((file) => generateMutants(file).map((mutant) => ({ ...mutant, file })));
   const mutants = all.filter(({ id }) => crc32(id) % oneOf === 0);
   const survives = async ({ file, edit }: GeneratedMutant & { file: string }) => {
-    const submission = editedFileUrl(reference(stage), file, edit);
+    const submission = editedFileUrl(referenceFile(stage), file, edit);
     const verdicts = await pool.run({
       stage: stage.name,
       submission,
-      milestones: stage.milestones,
+      milestones: stage.milestones.map(({ id }) => id),
       randomOptions: { ...defaultRandomOptions, maxReportTurns: 0 },
       once: true,
       mayExhaustMemory: true,

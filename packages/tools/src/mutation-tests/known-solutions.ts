@@ -6,9 +6,10 @@ import { basename, join } from 'node:path';
 import { defaultRandomOptions, type StoppedSearch } from '@weekend/grading';
 import type { ThreadOutcome } from '@weekend/grading/grading-thread';
 import { findMutants } from '@weekend/grading/mutants';
+import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { isFound, type Verdict } from './job.ts';
 import type { Pool } from './pool.ts';
-import { reference, type Stage, urlOf, variantNames } from './stages.ts';
+import { solutionFolder, urlOf, variantNames } from './solution-files.ts';
 
 export interface MutantRun {
   name: string;
@@ -40,8 +41,8 @@ export async function testKnownSolutions(
   pool: Pool,
   { seed = defaultRandomOptions.seed, seeds = defaultRandomOptions.seeds, whole }: Options = {},
 ) {
-  const all = stage.milestones;
-  const found = findMutants(stage.folder);
+  const all = stage.milestones.map(({ id }) => id);
+  const found = findMutants(solutionFolder(stage));
   const grade = (file: string, milestones: readonly string[], neverReturnsIn?: string) =>
     pool.run({
       stage: stage.name,
@@ -58,12 +59,15 @@ export async function testKnownSolutions(
     return { name, milestone, verdicts };
   });
   const variants = variantNames(stage);
-  const right = [reference(stage), ...variants.map((name) => join(stage.folder, 'variants', `${name}.ts`))];
+  const right = [
+    referenceFile(stage),
+    ...variants.map((name) => join(solutionFolder(stage), 'variants', `${name}.ts`)),
+  ];
   const ofRight = right.map(async (file) => {
     // A variant that fails an optional milestone is also a mutant of that milestone, with the same name.
     const optional = found.find(({ name }) => name === basename(file, '.ts'))?.milestone;
     const required = all.filter((id) => id !== optional);
-    const name = file.slice(stage.folder.length + 1);
+    const name = file.slice(solutionFolder(stage).length + 1);
     return (await grade(file, required)).map((verdict) => ({ name, ...verdict }));
   });
   const [ofMutants, verdicts] = await Promise.all([Promise.all(mutants), Promise.all(ofRight)]);

@@ -2,10 +2,10 @@
 // @module-tag release
 
 import { Random } from '@weekend/simulator';
+import { builtInStages } from '@weekend/workshop/stages';
 import { afterAll, describe, expect, test } from 'vitest';
 import { gradeLine, readPoints } from './points.ts';
 import { Pool } from './pool.ts';
-import { builtInStages } from './stages.ts';
 
 const sampleSize = 3;
 const pool = new Pool(1);

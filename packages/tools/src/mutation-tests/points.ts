@@ -6,25 +6,25 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defaultRandomOptions } from '@weekend/grading';
 import { findMutants } from '@weekend/grading/mutants';
-import { findStage } from '@weekend/grading/stages';
 import { isStepNote } from '@weekend/grading/texts';
+import type { Stage } from '@weekend/workshop/stages';
 import { isFound, type Verdict } from './job.ts';
 import type { Pool } from './pool.ts';
-import { type Stage, urlOf, variantNames } from './stages.ts';
+import { solutionFolder, urlOf, variantNames } from './solution-files.ts';
 
 const heading =
   '# Written by `npm run mutants -- STAGE --points`. Each line: file, points, failed milestones, unwritten ones, notes.';
 
-const tableOf = ({ folder }: Pick<Stage, 'folder'>): string => join(folder, 'points.txt');
+const tableOf = (stage: Stage): string => join(solutionFolder(stage), 'points.txt');
 
 /** Returns the files that need a line, as paths from the stage's folder without `.ts`. */
 export const gradedFiles = (stage: Stage): string[] => [
-  ...findMutants(stage.folder).map(({ milestone, name }) => `mutants/${milestone}/${name}`),
+  ...findMutants(solutionFolder(stage)).map(({ milestone, name }) => `mutants/${milestone}/${name}`),
   ...variantNames(stage).map((name) => `variants/${name}`),
 ];
 
 /** Returns the lines of the table by their files. */
-export function readPoints(stage: Pick<Stage, 'folder'>): Map<string, string> {
+export function readPoints(stage: Stage): Map<string, string> {
   const lines = existsSync(tableOf(stage)) ? readFileSync(tableOf(stage), 'utf8').trim().split(/\r?\n/).slice(1) : [];
   return new Map(lines.map((line) => [line.slice(0, line.indexOf(' ')), line]));
 }
@@ -46,14 +46,15 @@ export function parseLine(line: string): PointsRow {
 
 /** Grades one of `gradedFiles` with the whole suite, and returns its line. */
 export async function gradeLine(stage: Stage, pool: Pool, file: string): Promise<string> {
-  const path = join(stage.folder, `${file}.ts`);
+  const path = join(solutionFolder(stage), `${file}.ts`);
   const verdicts = await pool.run({
     stage: stage.name,
     submission: urlOf(path),
-    milestones: stage.milestones,
+    milestones: stage.milestones.map(({ id }) => id),
     // The table needs no short traces.
     randomOptions: { ...defaultRandomOptions, maxReportTurns: 0 },
-    neverReturnsIn: findMutants(stage.folder).find((each) => each.file === path && each.neverReturns)?.milestone,
+    neverReturnsIn: findMutants(solutionFolder(stage)).find((each) => each.file === path && each.neverReturns)
+      ?.milestone,
   });
   return formatLine(stage, file, verdicts);
 }
@@ -68,7 +69,7 @@ export async function writePoints(stage: Stage, pool: Pool, onlyNew: boolean): P
   // Writes after each grade, so that `--new` can continue an interrupted run.
   const update = async (file: string): Promise<void> => {
     const line = onlyNew && table.get(file);
-    table.set(file, line ? recalculate(line, worthOf(stage)) : await gradeLine(stage, pool, file));
+    table.set(file, line ? recalculate(line, stage.points) : await gradeLine(stage, pool, file));
     write();
   };
   await Promise.all(files.map(update));
@@ -84,10 +85,8 @@ function recalculate(line: string, worth: Readonly<Record<string, number>>): str
   return [file, 100 - missed, ...failed, ...counted, ...(line.match(/\bnote:\S+/g) ?? [])].join(' ');
 }
 
-const worthOf = ({ name }: Stage): Readonly<Record<string, number>> => findStage(name)?.points ?? {};
-
 function formatLine(stage: Stage, file: string, verdicts: readonly Verdict[]): string {
-  const worth = worthOf(stage);
+  const worth = stage.points;
   const passed = verdicts.flatMap(({ milestone, outcome }) =>
     outcome.kind === 'passed' ? [{ milestone, ...outcome }] : [],
   );
