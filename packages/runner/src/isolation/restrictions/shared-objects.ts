@@ -2,29 +2,40 @@
  * Defines which members of the suite's objects the code of stages 01 and 06 may use: only those that the stage's contract names.
  * In `grade` and in `class grade`, that code therefore cannot reach the disk behind a store or the clock behind a world.
  */
+import type { Account, Cell, Mutex, Workers, World } from '@weekend/concurrency';
+import type { CounterObserver } from '@weekend/concurrency/watched-counter';
+import type { OrderedStore } from '@weekend/log-store';
 import { replaceHandlers } from '@weekend/protocol/internal/replace-handlers';
 
-interface Contract {
-  methods: readonly string[];
-  fields: readonly string[];
+interface Contract<Name extends string = string> {
+  methods: readonly Name[];
+  fields: readonly Name[];
   /** The methods that always return a promise. */
-  posted?: readonly string[];
+  posted?: readonly Name[];
 }
 
-const alwaysPosted = (...posted: string[]): Omit<Contract, 'fields'> => ({ methods: posted, posted });
+/** Returns a contract whose methods all return a promise. */
+const alwaysPosted = <Name extends string>(posted: Name[], fields: Name[] = []): Contract<Name> => ({
+  methods: posted,
+  posted,
+  fields,
+});
 
 const contracts: readonly Contract[] = [
-  // Stage 01: World, Account, Cell, Mutex, Workers.
-  { methods: ['wait', 'block'], fields: ['now'] },
-  { ...alwaysPosted('read', 'write'), fields: ['id', 'lock'] },
-  { ...alwaysPosted('read', 'write'), fields: [] },
-  { ...alwaysPosted('acquire', 'run'), fields: [] },
-  { ...alwaysPosted('run'), fields: ['count'] },
-  // Stage 01: the observer of a counter, which also stores the counter's value.
-  { methods: ['before', 'after'], fields: [] },
-  // Stage 06: OrderedStore and its iterator.
-  { methods: ['get', 'batch', 'iterator'], posted: ['get', 'batch'], fields: [] },
-  { methods: ['next', 'return', 'throw', '@@asyncIterator'], posted: ['next', 'return', 'throw'], fields: [] },
+  { methods: ['wait', 'block'], fields: ['now'] } satisfies Contract<keyof World>,
+  alwaysPosted<keyof Account>(['read', 'write'], ['id', 'lock']),
+  alwaysPosted<keyof Cell>(['read', 'write']),
+  alwaysPosted<keyof Mutex>(['acquire', 'run']),
+  alwaysPosted<keyof Workers>(['run'], ['count']),
+  { methods: ['before', 'after'], fields: [] } satisfies Contract<keyof CounterObserver>,
+  { methods: ['get', 'batch', 'iterator'], posted: ['get', 'batch'], fields: [] } satisfies Contract<
+    keyof OrderedStore
+  >,
+  {
+    methods: ['next', 'return', 'throw', '@@asyncIterator'],
+    posted: ['next', 'return', 'throw'],
+    fields: [],
+  } satisfies Contract<keyof AsyncIterator<unknown> | '@@asyncIterator'>,
 ];
 
 const keyOf = (name: string): PropertyKey => (name === '@@asyncIterator' ? Symbol.asyncIterator : name);
