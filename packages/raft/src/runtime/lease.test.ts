@@ -54,6 +54,13 @@ test.each([
   expect(run('receive', 'n3', voteRequest)).toHaveLength(count);
 });
 
+test('a restarted node that has had no heartbeat waits for the end of the lease, also just after time 0', () => {
+  const node = testNode(leaseRules, { currentTerm: 1 });
+  node.world.now = 0;
+  node.run('start');
+  expect(node.run('fire', 'election')).toEqual([['timer', 'election', 150, 300]]);
+});
+
 test('a node does not confirm a round of an earlier term', () => {
   expect(testNode(leaseRules).run('receive', 'n2', { ...confirmation, term: 1 })).toEqual([]);
 });

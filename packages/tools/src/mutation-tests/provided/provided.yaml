@@ -534,6 +534,8 @@ raft/src/runtime/lease.ts:
   harmless:
     An outdated message blocks nothing, so only one of the two statements acts.:
       - "receive · swapped · if (message.kind === 'ConfirmLeader' && isOutdated …  !isOutdated) blockElections(node); → if (leaderMessages.includes(message.kind) && !isOu … nfirmLeader' && isOutdated) return;"
+    Both statements return the same call, and their conditions change nothing.:
+      - "fire · swapped · if (timer !== 'election' || !isBlocked(node)) retu … e)) return inner.fire(node, timer); → if (hasFreshHeartbeat(node)) return inner.fire(nod … e)) return inner.fire(node, timer);"
     A comparison with undefined is false.:
       - "receive · clause · 'term' in message && message.term < node.state.currentTerm → message.term < node.state.currentTerm"
 
