@@ -4,10 +4,10 @@ import { isDeepStrictEqual } from 'node:util';
 import { t } from '@weekend/messages/t';
 import { tryRead } from '@weekend/system/files/atomic-file';
 import { quoteArgument } from '@weekend/system/terminal/command-line';
-import type { Lineup } from '@weekend/workshop/lineup';
 import type { Stage } from '@weekend/workshop/stages';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { formatGenerateAgain, readReasons } from '../compose/generate-again.ts';
+import { formatGenerateAgain, isChosen } from '../compose/generate-again.ts';
+import { parseGeneratedFile } from '../compose/generated-file.ts';
 import { listReadyStages } from '../config/cluster-lineup.ts';
 import type { ComposeContainer, ComposeProject } from '../config/parse-cluster-config.ts';
 import { type ListedNodes, readListedNodes } from './listed-nodes.ts';
@@ -27,21 +27,20 @@ export function describeFileNotice(project: ComposeProject, at: WorkspacePaths =
   if (!file) return undefined;
   const text = tryRead(file);
   const listed = readListedNodes(text);
-  if (!listed) return undefined;
+  const generated = parseGeneratedFile(text);
+  if (!listed || !generated) return undefined;
 
-  const lineup: Lineup = [...listed.values()].find(Boolean) ?? {};
-  const generated = { lineup, reasons: readReasons(text) };
   const differences: Differences = {
     leftover: containers.filter(({ service }) => !listed.has(service)),
     outdated: containers.filter((node) => !isDeepStrictEqual(node.lineup, listed.get(node.service) ?? node.lineup)),
-    ready: listReadyStages(generated, at),
+    ready: listReadyStages(generated, at).filter((stage) => !isChosen(stage, generated)),
   };
   const findings = formatDifferences(differences, relative('.', file));
   if (findings.length === 0) return undefined;
 
   const advice = chooseAdvice(differences, listed);
   const commands: string[] = [];
-  if (differences.ready.length > 0) commands.push(formatGenerateAgain(file, text, generated));
+  if (differences.ready.length > 0) commands.push(formatGenerateAgain(file, generated));
   // With the project's name, Compose also deletes the volumes that the file no longer lists.
   if (advice !== 'restart') commands.push(`docker compose -p ${quoteArgument(name)} down -v --remove-orphans`);
   commands.push('docker compose up --build --wait');

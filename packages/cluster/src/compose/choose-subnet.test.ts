@@ -4,8 +4,7 @@ import { parseSubnet, type Subnet, showSubnet, subnetAround } from './subnet.ts'
 
 function choose(used: string[], { flag = '', earlier = '', nodes = 5 } = {}) {
   const networks = used.map((cidr) => ({ owner: 'wlan0', subnet: subnetAround(cidr) as Subnet }));
-  const file = `  # - subnet: 10.1.0.0/24\n  - subnet: ${earlier}\n`;
-  const { subnet, warnings } = chooseSubnet({ subnet: parseSubnet(flag), nodes }, file, networks);
+  const { subnet, warnings } = chooseSubnet({ subnet: parseSubnet(flag), nodes }, earlier, networks);
   return [showSubnet(subnet), ...warnings];
 }
 

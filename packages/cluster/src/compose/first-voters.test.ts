@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { composeFile } from './compose-file.ts';
 import { chooseFirstVoters } from './first-voters.ts';
+import { parseGeneratedFile } from './generated-file.ts';
 import { type ComposeOptions, parseOptions } from './options.ts';
 import { parseSubnet, type Subnet } from './subnet.ts';
 
@@ -23,5 +24,5 @@ test.each<[string, number, string, string[] | undefined, string[] | undefined]>(
   ['a file that has its first size again', 3, file(5, three), three, undefined],
   ['a file whose volumes were deleted', 7, file(7, three), [], undefined],
 ])('%s', (_name, count, earlier, withVolume, expected) => {
-  expect(chooseFirstVoters(count, earlier, withVolume)).toEqual(expected);
+  expect(chooseFirstVoters(count, parseGeneratedFile(earlier), withVolume)).toEqual(expected);
 });

@@ -3,24 +3,21 @@
  * start a second cluster while the nodes with the data are down.
  */
 import type Docker from 'dockerode';
+import type { GeneratedFile } from './generated-file.ts';
 import { nodeNames, volumeOf } from './names.ts';
 
-/** Returns the number of nodes in a generated file, or undefined for another text. */
-export const nodeCountIn = (file: string): number | undefined => listIn(file, 'PEERS')?.length;
-
 /**
- * Returns the first voters for a file with `count` nodes, or undefined if all nodes vote. `earlier`: the text that it replaces, or ''.
+ * Returns the first voters for a file with `count` nodes, or undefined if all nodes vote. `earlier`: the file that it replaces.
  * `withVolume`: the nodes that have a volume, or undefined if that is unknown.
  */
 export function chooseFirstVoters(
   count: number,
-  earlier: string,
+  earlier: GeneratedFile | undefined,
   withVolume?: readonly string[],
 ): string[] | undefined {
   if (withVolume?.length === 0) return undefined;
-  const earlierCount = nodeCountIn(earlier);
-  const grows = count > (earlierCount ?? withVolume?.length ?? count);
-  const kept = listIn(earlier, 'VOTERS') ?? (grows ? withVolume : undefined);
+  const grows = count > (earlier?.nodes ?? withVolume?.length ?? count);
+  const kept = earlier?.voters ?? (grows ? withVolume : undefined);
   const voters = nodeNames(count).filter((id) => kept?.includes(id));
   return voters.length > 0 && voters.length < count ? voters : undefined;
 }
@@ -34,6 +31,3 @@ export async function findNodesWithVolume(docker: Docker, project: string): Prom
     return Labels?.['com.docker.compose.project'] === project && volume === volumeOf(id) ? [id] : [];
   });
 }
-
-const listIn = (file: string, variable: string): string[] | undefined =>
-  new RegExp(`WEEKEND_${variable}: (.*)`).exec(file)?.[1]?.trim().split(',');

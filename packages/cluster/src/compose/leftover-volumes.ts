@@ -2,13 +2,11 @@
  * Finds the volumes of nodes that a compose file no longer names. `docker compose down -v` keeps them, and a larger file would start
  * its new nodes with their old data.
  */
-import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { findEngine } from '@weekend/system/docker/engine';
-import { readTextIfExists } from '@weekend/system/files/atomic-file';
-import { findNodesWithVolume, nodeCountIn } from './first-voters.ts';
-import { composeNames, nodeNames, volumeOf } from './names.ts';
-import { projectNames } from './project-name.ts';
+import { findNodesWithVolume } from './first-voters.ts';
+import { nodeNames, volumeOf } from './names.ts';
+import { listGeneratedFiles, projectNames } from './project-name.ts';
 
 /** Returns the volumes of `nodes` that a file with `count` nodes does not name. */
 const volumesBeyond = (count: number, nodes: readonly string[], project: string): string[] =>
@@ -37,7 +35,7 @@ export function warnOfLeftovers(
 
 /** Returns the leftover volumes of the compose file in a folder. Returns none without such a file, or without Docker. */
 export async function findLeftoverVolumes(folder: string): Promise<string[]> {
-  const [count] = composeNames.flatMap((name) => nodeCountIn(readTextIfExists(join(folder, name)) ?? '') ?? []);
+  const count = listGeneratedFiles(folder)[0]?.nodes;
   const docker = count === undefined ? undefined : await findEngine();
   if (count === undefined || !docker) return [];
   const [project] = projectNames(folder);

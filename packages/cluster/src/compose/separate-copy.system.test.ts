@@ -7,9 +7,10 @@ import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { dockerNameOf } from '../container.ts';
+import { dockerNameOf, image } from '../container.ts';
 import { readVariable } from './env-file.ts';
 import { generate } from './generate.ts';
+import { parseGeneratedFile } from './generated-file.ts';
 import { separateCopy } from './separate-copy.ts';
 
 let workingFolders: string[];
@@ -37,7 +38,7 @@ async function generateUnrecorded(name: string): Promise<string> {
       file,
       readFileSync(file, 'utf8')
         .replace(random, project)
-        .replace(/^# Folder: .*\n/m, ''),
+        .replace(/^(# Folder| {2}folder): .*\n/m, ''),
     );
   return project;
 }
@@ -70,7 +71,19 @@ test.each([generateIn, startIn])('a copy gets its own project, once: %o', async 
   const own = await run('copy');
   expect(own).not.toBe(project);
   expect([await run('copy'), await run('original $1')]).toEqual([own, project]);
-  expect(readFileSync(at('copy/docker-compose.yml'), 'utf8')).toContain(`# Project: ${own}\n`);
+  expect(readFileSync(at('copy/docker-compose.yml'), 'utf8')).toContain(`  project: ${own}\n`);
+});
+
+test('a copy with a file of 0.22.0 gets its own project and image, and keeps its other settings', async () => {
+  const project = String(await generateIn('original $$1'));
+  const stored = readFileSync(new URL('../../testing/compose-0.22.0.yml', import.meta.url), 'utf8');
+  const text = stored.replace('"FOLDER"', () => JSON.stringify(at('original $$1')));
+  mkdirSync(at('copy'));
+  writeFileSync(at('copy/docker-compose.yml'), text.replace('raft-weekend-0123abcd', project));
+  const own = await startIn('copy');
+  const edited = readFileSync(at('copy/docker-compose.yml'), 'utf8');
+  expect(parseGeneratedFile(edited)).toEqual({ ...parseGeneratedFile(text), project: own, folder: at('copy'), image });
+  expect(edited).not.toContain(project);
 });
 
 test.each(['.env', 'docker-compose.yml'])('a copy without %s gets its own project', async (file) => {

@@ -9,39 +9,43 @@ import { findEngine } from '@weekend/system/docker/engine';
 import { UserError } from '@weekend/system/errors';
 import { replaceFile, tryRead } from '@weekend/system/files/atomic-file';
 import { canAsk, confirm, printWarning } from '@weekend/system/terminal/output';
+import { parseDocument, visit } from 'yaml';
 import { identifyFolder } from '../attach/compose-folder.ts';
 import { folderLabel, projectLabel } from '../attach/compose-nodes.ts';
 import { keyVariable } from '../config/node-settings.ts';
 import { dockerNameOf, image, newDockerName } from '../container.ts';
-import { envName, folderComment, folderLine, projectHeading } from './compose-file.ts';
+import { envName } from './compose-file.ts';
+import { escapeDollars, layout } from './document.ts';
 import { appendLine, readVariable } from './env-file.ts';
+import { type GeneratedFile, settingsKey } from './generated-file.ts';
 import { chooseProject, listGeneratedFiles, projectNames, projectVariable } from './project-name.ts';
+
+/** An environment file has no place for data other than variables, which the nodes would get. */
+const folderLine = /^# Folder: (.*)/m;
 
 /** `output`: a compose file with an unusual name. Throws a `UserError` if only the user knows the answer, and there is no terminal. */
 export async function separateCopy(folder: string, output?: string): Promise<void> {
   const env = join(folder, envName);
   const files = listGeneratedFiles(folder, output);
+  const [earlier] = files;
   const hasKey = keyOf(folder) !== undefined;
-  if (process.env[projectVariable] || (!hasKey && !files[0])) return;
-  const earlier = files[0] && tryRead(files[0]);
-  const recorded = parseJson(folderLine.exec(hasKey ? tryRead(env) : (earlier ?? ''))?.[1] ?? '');
+  if (process.env[projectVariable] || (!hasKey && !earlier)) return;
+  const recorded = hasKey ? parseJson(folderLine.exec(tryRead(env))?.[1] ?? '') : earlier?.folder;
   if (recorded === folder) return;
 
   const { name } = chooseProject(folder, earlier);
   const isCopy = typeof recorded === 'string' ? isCopyOf(recorded, folder, name) : await isUnrecordedCopy(folder, name);
-  if (isCopy) {
-    const project = newDockerName();
+  const project = isCopy ? newDockerName() : undefined;
+  if (project) {
     appendLine(env, `${projectVariable}=${project}`, new RegExp(`^${projectVariable}=.*`, 'm'));
-    editAll(files, new RegExp(`^# ${projectHeading}.*`, 'm'), `# ${projectHeading}${project}`);
-    editAll(files, /image: raft-weekend-[0-9a-f]{8}/g, `image: ${image}`);
     printWarning(t('compose-copy-separated', { project }));
   }
-  editAll(files, folderLine, `# ${folderComment(folder)}`);
+  for (const file of files) if (project || file.folder) moveFile(file, folder, project);
   recordFolder(folder);
 }
 
 export const recordFolder = (folder: string): void =>
-  appendLine(join(folder, envName), `# ${folderComment(folder)}`, folderLine);
+  appendLine(join(folder, envName), `# Folder: ${JSON.stringify(folder)}`, folderLine);
 
 const keyOf = (folder: string): string | undefined => readVariable(join(folder, envName), keyVariable);
 
@@ -70,10 +74,17 @@ async function listWorkingFolders(project: string): Promise<string[]> {
   return (containers ?? []).flatMap(({ Labels }) => Labels[folderLabel] ?? []);
 }
 
-function editAll(files: readonly string[], pattern: RegExp, replacement: string): void {
-  for (const file of files)
-    replaceFile(
-      file,
-      tryRead(file).replace(pattern, () => replacement),
-    );
+/** Records the new folder in a compose file. A copy also gets its own project and its own image. */
+function moveFile(file: GeneratedFile & { path: string }, folder: string, ownProject: string | undefined): void {
+  const hasGeneratedImage = /^raft-weekend-[0-9a-f]{8}$/.test(file.image ?? '');
+  // The comments of 0.22.0 would name the original's project.
+  const document = parseDocument(tryRead(file.path).replaceAll(/^# (Project|Folder): .*\r?\n/gm, ''));
+  visit(document, {
+    Scalar(_, scalar) {
+      if (ownProject && hasGeneratedImage && scalar.value === file.image) scalar.value = image;
+    },
+  });
+  document.setIn([settingsKey, 'project'], ownProject ?? file.project);
+  document.setIn([settingsKey, 'folder'], escapeDollars(folder));
+  replaceFile(file.path, document.toString(layout));
 }

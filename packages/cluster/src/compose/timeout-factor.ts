@@ -1,6 +1,6 @@
 /** Chooses the timeout factor of a generated file. While nodes with different factors run together, a read can be outdated. */
 import { t } from '@weekend/messages/t';
-import { nodeCountIn } from './first-voters.ts';
+import type { GeneratedFile } from './generated-file.ts';
 
 /** The factor of a new file. A container on a laptop can wait longer for a processor than Raft's election timeout. */
 const newFileFactor = 5;
@@ -8,10 +8,10 @@ const newFileFactor = 5;
 /** Returns the factor of the flag, or else that of the `earlier` file. A generated file without a factor runs with 1. */
 export function chooseTimeoutFactor(
   requested: number | undefined,
-  earlier = '',
+  earlier: GeneratedFile | undefined,
 ): { settings: { timeoutFactor?: number }; warnings: string[] } {
-  const isNew = nodeCountIn(earlier) === undefined;
-  const written = Number(/^ +WEEKEND_TIMEOUT_FACTOR: +["']?(\d+)/m.exec(earlier)?.[1]) || undefined;
+  const isNew = earlier === undefined;
+  const written = earlier?.timeoutFactor;
   const timeoutFactor = requested ?? (isNew ? newFileFactor : written);
   const [before, after] = [written ?? 1, timeoutFactor ?? 1];
   return {

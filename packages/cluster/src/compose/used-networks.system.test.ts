@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import type Docker from 'dockerode';
 import { afterEach, expect, test, vi } from 'vitest';
-import { subnetIn } from './choose-subnet.ts';
 import { generate } from './generate.ts';
+import { parseGeneratedFile } from './generated-file.ts';
 import { findUsedNetworks } from './used-networks.ts';
 
 afterEach(() => {
@@ -20,9 +20,9 @@ function setInterface(name: string, cidr: string): void {
   syncBuiltinESMExports();
 }
 
-async function generateSubnet(file: string, ...flags: string[]): Promise<string> {
+async function generateSubnet(file: string, ...flags: string[]): Promise<string | undefined> {
   await generate(['3', '--force', '-o', file, ...flags]);
-  return subnetIn(readFileSync(file, 'utf8'));
+  return parseGeneratedFile(readFileSync(file, 'utf8'))?.subnet;
 }
 
 async function createFirstFile(): Promise<string> {
