@@ -1,7 +1,9 @@
 /** Describes how a run turns points into grades, so that another calculation never replaces grades by accident. */
 import { t } from '@weekend/messages/t';
+import { partOf } from '@weekend/workshop/course-table';
 import { isSameRule, milestonesName } from '@weekend/workshop/marks/compare-rules';
-import { type Course, courseStages } from '@weekend/workshop/marks/course';
+import { courseStages } from '@weekend/workshop/marks/counted';
+import type { Course } from '@weekend/workshop/marks/course';
 import type { Stage } from '@weekend/workshop/stages';
 
 /** The values by their keys in `course.yaml`. Extensions and overrides are no part of it. Results of earlier releases have only some keys. */
@@ -11,11 +13,16 @@ export function calculationOf(course: Course): Calculation {
   const { best, late, deadline } = course;
   const namesOf = (some: readonly Stage[]): string => formatStages(some.map(({ name }) => name));
   const weights = course.stages.flatMap(({ stage, weight }) => (weight === 1 ? [] : `${stage.name} ${weight}`));
+  const later = courseStages(course).filter(
+    (each) => partOf(each) !== 'first-weekend' && typeof each.mainPath === 'object',
+  );
   return {
     stages: namesOf(courseStages(course)),
     weights: formatStages(weights),
     best: best ? `${best.count} × ${best.weight}: ${namesOf(best.of)}` : '',
     milestones: milestonesName(course),
+    // Up to release 0.22.0, these stages counted all their milestones in every course.
+    mainPaths: course.isMainPathOnly ? namesOf(later) : '',
     scale: String(course.scale),
     late: late ? `${late.perDay} % / ${late.atMost} %` : '',
     deadline: late && deadline ? deadline.text : '',
@@ -25,7 +32,10 @@ export function calculationOf(course: Course): Calculation {
 export const formatStages = (names: readonly string[]): string => names.toSorted().join(', ');
 
 /** Returns one text for each value of `before` that `after` changes. */
-export const describeDifferences = (before: Calculation, after: Calculation): string[] =>
-  Object.entries(before)
+export function describeDifferences({ mainPaths, ...before }: Calculation, after: Calculation): string[] {
+  const differences = Object.entries(before)
     .filter(([key, value]) => !isSameRule(key, value, after[key]))
     .map(([key, value]) => t('class-difference', { key, before: value || '–', after: after[key] || '–' }));
+  const stages = before.stages && !mainPaths && after.mainPaths;
+  return stages ? [...differences, t('class-difference-main-path', { stages })] : differences;
+}

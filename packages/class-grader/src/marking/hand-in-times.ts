@@ -1,7 +1,7 @@
 /** Finds the time of the hand-in whose files were graded. If several times are possible and the mark depends on them, it stays blank. */
 import { t } from '@weekend/messages/t';
 import type { Course } from '@weekend/workshop/marks/course';
-import { calculateMark, type HandIn, type Mark, type Work } from '@weekend/workshop/marks/mark';
+import { calculateMark, type HandIn, isOnTime, type Mark, type Work } from '@weekend/workshop/marks/mark';
 import { parseSubmissionTime } from '@weekend/workshop/marks/time';
 import type { Student } from '../collect/student.ts';
 import type { StageResult } from '../report/document.ts';
@@ -96,6 +96,17 @@ export function markAtTimes(
   const isClear = mark.value === undefined || possible.every(({ value }) => value === mark.value);
   return isClear ? mark : { scale: mark.scale, steps: [`${doubt} ${t('time-set-days')}`] };
 }
+
+/** Returns whether the learning system marks a hand-in as late, and the course does not excuse it. */
+export const isMarkedLate = (
+  course: Course,
+  isStudent: HandIn['isStudent'],
+  { times }: PossibleTimes,
+  deadlines: readonly string[],
+): boolean =>
+  times.some(
+    (time) => time.isLate && !isOnTime(course, { ...parseTimes(time, deadlines, course.timezone), isStudent }),
+  );
 
 const farFuture = Date.UTC(9999, 0);
 

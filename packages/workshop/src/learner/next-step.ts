@@ -12,7 +12,7 @@ import {
   isOwnWork,
   type StageFacts,
 } from './next-stage.ts';
-import { type Goal, type Standing, standingsIn, stateIn } from './standing.ts';
+import { type Goal, type Standing, standingsIn, stateIn, wasUntestable } from './standing.ts';
 
 /** A step that runs the student's files. */
 export type Ending<Stage> = {
@@ -49,8 +49,8 @@ export function findNextStep<Stage extends StageOutline>(
   if (!position) return { kind: 'done' };
   const next = findNextStage(position);
   const [first = { kind: 'done' }, second] = listDueSteps(position, next);
-  const { state, hasMistake, goal, untested } = position.current;
-  const failing = state === 'done' && (hasMistake ? goal : untested);
+  const { reached, hasMistake, goal, untested } = position.current;
+  const failing = reached === 'done' && (hasMistake ? goal : untested);
   // A file that delays the cluster replaces this `failing`.
   const step: NextStep<Stage> = { ...(failing && { failing }), ...first };
   if (!isEnding(step)) return step;
@@ -72,7 +72,7 @@ function listDueSteps<Stage extends StageOutline>(
   const { current } = position;
   const milestone = next?.goal && { kind: 'milestone' as const, ...next.goal };
   const vault = findVault(position);
-  const isBusy = current.state === 'unfinished' || (current.state === 'needs-points' && current.hasMistake);
+  const isBusy = current.reached === 'unfinished' || (current.reached === 'needs-points' && current.hasMistake);
   const isBackForVault = vault !== undefined && current.stage.number === clusterEnding;
   const isInFirstWeekend = current.part === 'first-weekend' && !isBackForVault;
   return [
@@ -97,7 +97,7 @@ function findCluster<Stage extends StageOutline>(position: CoursePosition<Stage>
   const stage = weekend.find((each) => each.stage.number === clusterEnding)?.stage;
   // The reference replaces an unwritten stage that the student has left behind. But a failing stage would run.
   const isBehind = (each: StageFacts): boolean => each.stage.number < position.current.stage.number;
-  const isReady = (each: StageFacts): boolean => each.state !== 'unfinished' || (isBehind(each) && !each.hasMistake);
+  const isReady = (each: StageFacts): boolean => each.reached !== 'unfinished' || (isBehind(each) && !each.hasMistake);
   const isReached = weekend.some(isOwnWork) && weekend.every(isReady);
   if (!stage || !isReached || isClosed(position, clusterEnding) || findStoryEnd(position)) return undefined;
 
@@ -105,7 +105,9 @@ function findCluster<Stage extends StageOutline>(position: CoursePosition<Stage>
   const broken = nodeCode.find(({ untested }) => untested);
   if (!broken?.untested) return { kind: 'cluster', stage };
   // A node could run the endless loop of a further step. After a syntax error, nothing shows which step is the cause.
-  const isFurtherStep = broken.milestones.every(({ id, keptState }) => !keptState || isGoingFurther(broken.stage, id));
+  const isFurtherStep = broken.milestones.every(
+    (each) => !wasUntestable(each) || isGoingFurther(broken.stage, each.id),
+  );
   return isFurtherStep
     ? { kind: 'milestone', ...broken.untested, failing: broken.untested }
     : { kind: 'cluster', stage, failing: broken.untested, isNotReady: true };
@@ -136,7 +138,7 @@ function findVault<Stage extends StageOutline>(position: CoursePosition<Stage>):
 /** Returns the last stage of a complete story. The reference replaces the stages that a course leaves out. */
 function findStoryEnd<Stage extends StageOutline>({ all }: CoursePosition<Stage>): Stage | undefined {
   const story = standingsIn('story', all);
-  return story.some(({ state }) => state === 'unfinished') ? undefined : story.at(-1)?.stage;
+  return story.some(({ reached }) => reached === 'unfinished') ? undefined : story.at(-1)?.stage;
 }
 
 const isClosed = ({ all }: CoursePosition<StageOutline>, ending: string): boolean =>

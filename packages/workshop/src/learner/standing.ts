@@ -32,7 +32,7 @@ export interface Standing<Stage extends StageOutline = StageOutline> {
 export interface MilestoneStanding {
   id: string;
   state: MilestoneState;
-  /** The earlier state, if the last grade could not test the milestone. The student's position depends on this state. */
+  /** The earlier state, if no grade has tested the milestone with the current files. The student's position depends on this state. */
   keptState?: MilestoneState | undefined;
   /** See `Result`. */
   isCurrent?: boolean | undefined;
@@ -50,13 +50,38 @@ export interface Goal<Stage> {
  * - `needs-points`: the main path has passed, but the course also counts a milestone that has not.
  * - `done`: all milestones that the course requires have passed.
  */
-export type StageState = 'skipped' | 'unfinished' | 'needs-points' | 'done';
+export type Reached = 'skipped' | 'unfinished' | 'needs-points' | 'done';
 
-export function stateOfStage(standing: Standing): StageState {
-  if (isSkipped(standing)) return 'skipped';
-  if (!hasSavedMainPathPass(standing)) return 'unfinished';
-  return standing.needsAllPoints && openMilestone(standing) ? 'needs-points' : 'done';
+export interface StageVerdict {
+  /**
+   * What a view says about the current files. In two states, the results belong to earlier files:
+   * - `ungraded`: the files have changed since their last grade.
+   * - `untestable`: the last grade could not test the files, for example after a syntax error or in an endless loop.
+   */
+  state: Reached | 'ungraded' | 'untestable';
+  /** How far the student has come, also with earlier files. It decides the next step, but never a ✔. */
+  reached: Reached;
 }
+
+/** Returns the standing of a stage. Every command and page uses this answer. */
+export function judgeStage(standing: Standing): StageVerdict {
+  if (isSkipped(standing)) return { state: 'skipped', reached: 'skipped' };
+  const isUnfinished = findUnpassed(standing.stage, (id) => stateIn(standing, id) === 'passed');
+  const needsPoints = standing.needsAllPoints && openMilestone(standing);
+  const reached = isUnfinished ? 'unfinished' : needsPoints ? 'needs-points' : 'done';
+  if (standing.milestones.some(isUngraded)) return { state: 'ungraded', reached };
+  return { state: standing.milestones.some(wasUntestable) ? 'untestable' : reached, reached };
+}
+
+const isUngraded = ({ state, keptState }: MilestoneStanding): boolean => Boolean(keptState) && state === 'not-graded';
+
+/** Returns whether the last grade could not test the milestone. */
+export const wasUntestable = ({ state, keptState }: MilestoneStanding): boolean =>
+  Boolean(keptState) && state !== 'not-graded';
+
+/** Returns a milestone whose result belongs to earlier files. */
+export const keepResult = <Each extends MilestoneStanding>(milestone: Each): Each =>
+  milestone.keptState ? milestone : { ...milestone, state: 'not-graded', keptState: milestone.state };
 
 /** Returns whether the student has skipped a stage, and does not work in it now. */
 export const isSkipped = ({ caughtUp = false, isResumed }: Pick<Standing, 'caughtUp' | 'isResumed'> = {}): boolean =>
@@ -68,7 +93,7 @@ export const listEdited = <Each extends Standing>(all: readonly Each[]): Each[] 
 
 /** Returns the stages that count. When the student has finished enough stages of a choice, its other stages are extras. */
 export function withoutExtras<Each extends Standing>(all: readonly Each[]): Each[] {
-  const finished = all.filter((each) => each.isChoice && !each.caughtUp && stateOfStage(each) === 'done');
+  const finished = all.filter((each) => each.isChoice && !each.caughtUp && judgeStage(each).reached === 'done');
   const isSpare = (each: Each): boolean =>
     each.isChoice === true && !finished.includes(each) && finished.length >= (each.choiceCount ?? Infinity);
   return all.filter((each) => !each.isLeftOut && !isSpare(each));
@@ -86,7 +111,7 @@ export function openMilestone(standing: Standing): { id: string; state: Mileston
   const first = chooseMilestone(standing.stage, open, ({ state }) => state === 'failed');
   const current = standing.milestones.filter(({ isCurrent }) => isCurrent);
   // The student stays in the reached step, even if its code breaks an earlier one.
-  const id = (current.find(({ state }) => state !== 'passed') ?? current[0])?.id;
+  const id = (current.find((each) => wasUntestable(each) || stateIn(standing, each.id) !== 'passed') ?? current[0])?.id;
   return first && id ? { id, state: first.state } : first;
 }
 
@@ -123,13 +148,6 @@ type EarlyResult = Parameters<typeof stateOf>[0] & Pick<MilestoneStanding, 'isCu
 export const hasActivity = (stage: Pick<Standing, 'editedAt' | 'caughtUp'> & { graded: boolean }): boolean =>
   Boolean(stage.graded || stage.editedAt || stage.caughtUp);
 
-/** Returns whether the student has passed or skipped the stage's part of the main path. */
-export const isMainPathPassedOrSkipped = (standing: Standing): boolean =>
-  standing.caughtUp || hasSavedMainPathPass(standing);
-
+/** Returns whether the student has passed or skipped the main path of each stage of a weekend. */
 export const isMainPathComplete = (all: readonly Standing[], part: Part = 'first-weekend'): boolean =>
-  standingsIn(part, all).every(isMainPathPassedOrSkipped);
-
-/** Returns whether the saved results pass the stage's part of the main path. A file that does not load keeps its earlier results. */
-export const hasSavedMainPathPass = (standing: Standing): boolean =>
-  !findUnpassed(standing.stage, (id) => stateIn(standing, id) === 'passed');
+  standingsIn(part, all).every((each) => judgeStage(each).reached !== 'unfinished');

@@ -12,7 +12,7 @@ import type { Learner, NamedStage, Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
 import { describeSkip, hasJustReturned, usesReference } from './skips.ts';
 import type { StageFiles } from './stage-files.ts';
-import { listEdited, type MilestoneStanding, type Standing } from './standing.ts';
+import { keepResult, listEdited, type MilestoneStanding, type Standing } from './standing.ts';
 
 export interface LearnerView {
   /** Returns the input of `findNextStep`. */
@@ -47,6 +47,7 @@ export interface FileFacts {
 }
 
 export interface Status<Stage extends NamedStage> extends Standing<Stage> {
+  /** `passed` and `points` describe the last grade, which can belong to earlier files. */
   passed: boolean;
   graded: boolean;
   caughtUp: boolean;
@@ -94,7 +95,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
   function statuses<Stage extends NamedStage>(stages: readonly Stage[]): Status<Stage>[] {
     const all = stages.map(
       (stage): Status<Stage> => ({
-        ...describeGrade(stage, gradeOf(stage)),
+        ...describeGrade(stage, gradeOf(stage), checkOf(stage)),
         caughtUp: usesReference(skips[stage.name]),
         editedAt: work.editedAt(stage),
         closedEndings: endings
@@ -125,12 +126,16 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
   };
 }
 
-function describeGrade<Stage extends NamedStage>(stage: Stage, grade?: SavedGrade): Omit<Status<Stage>, 'caughtUp'> {
+function describeGrade<Stage extends NamedStage>(
+  stage: Stage,
+  grade: SavedGrade | undefined,
+  check: FileCheck,
+): Omit<Status<Stage>, 'caughtUp'> {
   const milestones = stage.milestones.map((milestone) => ({ ...milestone, ...standingOf(grade, milestone.id) }));
   const sum = (of: typeof milestones): number => of.reduce((total, { points }) => total + points, 0);
   return {
     stage,
-    milestones,
+    milestones: grade && check === 'ungraded' ? milestones.map(keepResult) : milestones,
     points: { earned: sum(milestones.filter(({ state }) => state === 'passed')), possible: sum(milestones) },
     // A newer release can have more milestones than the saved grade.
     passed: grade?.passed === true && milestones.every(({ state, points }) => state === 'passed' || points === 0),

@@ -9,6 +9,7 @@ import { root } from '@weekend/system/paths';
 import { byCourseOrder } from '../course-table.ts';
 import { decodeUnicode } from '../loader/decode-unicode.ts';
 import { type Stage, stages } from '../stages.ts';
+import { type Counted, courseStages } from './counted.ts';
 import { courseFileNames as sharedNames } from './course-file-names.ts';
 import type { Course, Milestones } from './rules.ts';
 
@@ -44,29 +45,6 @@ export function findMentorFile(given?: string): string | undefined {
 const findFile = (folders: readonly string[], names: readonly string[]): string | undefined =>
   folders.flatMap((folder) => names.map((name) => resolve(folder, name))).find((file) => existsSync(file));
 
-/** Returns the rules for these stages if there is no course: each stage gives up to 100. */
-export const defaultCourse = (counted: readonly Stage[], isMainPathOnly = true): Course => ({
-  file: '',
-  files: [],
-  differences: [],
-  stages: counted.map((stage) => ({ stage, weight: 1 })),
-  best: undefined,
-  isMainPathOnly,
-  isEmpty: true,
-  scale: 100 * counted.length,
-  timezone: 'UTC',
-  deadline: undefined,
-  late: undefined,
-  extensions: [],
-  overrides: [],
-  hasAgentsFile: false,
-  publicText: '',
-});
-
-/** Returns the stages that can count, in their order. */
-export const courseStages = (course: Course): Stage[] =>
-  stages.filter((stage) => course.stages.some((each) => each.stage === stage) || course.best?.of.includes(stage));
-
 /** Returns the line that says which course a site, a kit or a starter contains. */
 export function formatCourse(course: Course | undefined): string {
   if (!course) return t('course-contained-default');
@@ -75,8 +53,7 @@ export function formatCourse(course: Course | undefined): string {
 }
 
 export interface CourseSection {
-  /** `choice`: a student's best stages of these count. `extra`: the stages do not count. */
-  role: 'required' | 'choice' | 'extra';
+  role: Counted['role'];
   heading: string;
   stages: Stage[];
 }

@@ -12,8 +12,6 @@ export function classroomResult({ mark, tests, remarks }: TestResults): object {
     0,
     tests.findIndex(({ passed }) => !passed),
   );
-  const general = [...remarks, ...(mark ? [formatMark(mark)] : [])];
-  const sum = (field: 'earned' | 'possible') => tests.reduce((total, test) => total + test[field], 0);
   return {
     schema: 'classroom50/result/v1',
     classroom: CLASSROOM ?? '',
@@ -24,15 +22,14 @@ export function classroomResult({ mark, tests, remarks }: TestResults): object {
     review: REVIEW_URL || COMMIT_URL || '',
     datetime: new Date().toISOString().replace(/\.\d+Z$/, 'Z'),
     // The runner accepts only whole numbers. They are too coarse for a small scale, so a mark becomes a percentage.
-    ...(mark?.value === undefined
-      ? { score: sum('earned'), 'max-score': sum('possible') }
-      : { score: Math.round((100 * mark.value) / mark.scale), 'max-score': 100 }),
+    score: Math.round((100 * (mark.value ?? 0)) / mark.scale),
+    'max-score': 100,
     tests: tests.map(({ name, passed, earned, possible, output }, i) => ({
       'test-name': name,
       passed,
       score: earned,
       'max-score': possible,
-      output: i === first ? [output, ...general].join('\n\n').trim() : output,
+      output: i === first ? [output, ...remarks, formatMark(mark)].join('\n\n').trim() : output,
     })),
   };
 }

@@ -28,5 +28,7 @@ export const home = {
   legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
   skipped: 'skipped',
   done: 'done',
+  ungraded: 'changed, not graded',
+  untestable: 'cannot be tested now',
   progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,
 };
