@@ -17,7 +17,7 @@ export interface Whole {
   /** Sends Ctrl-C, and keeps the copy. */
   interrupt(): Promise<void>;
   /** Starts the command after `interrupt`, which changes `link`. */
-  startAgain(): Promise<void>;
+  startAgain(...options: string[]): Promise<void>;
   /** Sends Ctrl-C, and deletes the copy. Resolves with the output. */
   stop(): Promise<string>;
 }
@@ -33,8 +33,8 @@ export async function openWhole(): Promise<Whole> {
       return workbench.link;
     },
     interrupt: async () => void (await workbench.stop()),
-    async startAgain() {
-      workbench = await start(root);
+    async startAgain(...options) {
+      workbench = await start(root, options);
     },
     save(stage, change = (text) => text) {
       const folder = listFolder(join(root, 'exercises')).find((name) => name.endsWith(`-${stage}`)) as string;
@@ -45,8 +45,9 @@ export async function openWhole(): Promise<Whole> {
   };
 }
 
-async function start(root: string): Promise<Pick<Whole, 'link' | 'stop'>> {
-  const child = spawn(process.execPath, ['--no-warnings', join(root, 'packages/cli/bin/weekend.js'), 'workbench'], {
+async function start(root: string, options: readonly string[] = []): Promise<Pick<Whole, 'link' | 'stop'>> {
+  const program = join(root, 'packages/cli/bin/weekend.js');
+  const child = spawn(process.execPath, ['--no-warnings', program, 'workbench', ...options], {
     cwd: root,
     stdio: ['ignore', 'pipe', 'pipe'],
   });

@@ -128,6 +128,17 @@ test('an override of the points does not hide the lateness of an ambiguous submi
   expect((await createClass(files, blackboard, override).grade()).grade).toBe('');
 });
 
+test.for([
+  ['no extension', '', '8', true],
+  ['an extension that the student has kept', 'extensions: { Jo Lee: 2026-12-03 }', '10', undefined],
+  ['an extension that the student has missed', 'extensions: { Jo Lee: 2026-12-02 }', '9', true],
+  ['excused days', 'overrides: { student: Jo Lee, days-late: 0, reason: ill }', '10', undefined],
+] as const)('with %s, the reports call work late only if the mark does', async ([, rule, expected, isLate]) => {
+  const roster = moodle('Submitted for grading - 1 day 10 hours late', 3);
+  const { grade, report } = await createClass({ [inMoodle]: solution(1) }, roster, `3\n${rule}`).grade();
+  expect([grade, report.students[0]?.late]).toEqual([expected, isLate]);
+});
+
 const list = 'Name,Number,Login\n山田 花子,2026034,alice\n鈴木 太郎,2026056,ben77';
 
 test.for<[Files, string[]]>([

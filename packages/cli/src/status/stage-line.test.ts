@@ -1,13 +1,15 @@
 /** Tests when a stage's line has a tick. */
+
+import { keepResult } from '@weekend/workshop/learner/standing';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
-import type { Course } from '@weekend/workshop/marks/course';
+import { defaultCourse } from '@weekend/workshop/marks/counted';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
 import { expect, test } from 'vitest';
 import { stageLine } from './screen.ts';
 
-const mainPathCourse = { isMainPathOnly: true } as Course;
-const allPointsCourse = { isMainPathOnly: false } as Course;
+const mainPathCourse = defaultCourse(undefined, true);
+const allPointsCourse = defaultCourse(undefined, false);
 
 function passedIn01(part: 'nothing' | 'the main path' | 'everything'): StageStatus {
   const status = readStageStatuses(createTestWorkspace())[0] as StageStatus;
@@ -30,4 +32,9 @@ test.for([
 
 test.for(['the main path', 'everything'] as const)('a skipped stage has no tick, although %s has passed', (part) => {
   expect(stageLine({ ...passedIn01(part), caughtUp: true }, false, undefined)).not.toContain('✔');
+});
+
+test('a stage whose results belong to earlier files has no tick', () => {
+  const status = passedIn01('everything');
+  expect(stageLine({ ...status, milestones: status.milestones.map(keepResult) }, false, undefined)).not.toContain('✔');
 });

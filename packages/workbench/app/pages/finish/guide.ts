@@ -46,6 +46,11 @@ export class Guide {
     return this.#advance(() => restartNodes().then(() => ({ phase: 'put', value: '' })));
   }
 
+  /** Returns to the start, because the results so far belong to earlier code. An action that is under way gets a new result. */
+  forgetProgress(): void {
+    if (!this.isWaiting.peek()) void this.#advance(async () => ({ phase: 'start', value: '' }));
+  }
+
   expectsOutage(): boolean {
     const { phase } = this.progress.value;
     if (phase === 'kill' || phase === 'done') return this.isWaiting.value;
