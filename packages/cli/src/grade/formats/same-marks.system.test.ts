@@ -54,7 +54,8 @@ test('an unusable file costs only its stage, and a wrong one gets its report and
   // The name looks like the code of a system error.
   writeFileSync(join(folder, 'class/wrong/EECS-election.zip'), 'damaged');
   const result = await json('grade concurrency election --submission class/wrong --format classroom');
-  expect(result).toMatchObject({ score: 8, 'max-score': 18 + 100 });
+  // The two stages count equally: 8 of 18 points, and none.
+  expect(result).toMatchObject({ score: 22, 'max-score': 100 });
   expect(result.tests[0].output).toMatch(/Expected: .*test: concurrency.ts:\d+.*Write `results.push/s);
   expect(result.tests.at(-1)).toMatchObject({ passed: false, output: expect.stringContaining('EECS-election.zip') });
 });
@@ -64,7 +65,7 @@ test('a file that is too large gets no points, but a misspelled path gets no res
   writeFileSync(join(folder, 'large.ts'), ' '.repeat(2 ** 21));
   expect(await json('grade concurrency --submission large.ts --format classroom')).toMatchObject({
     score: 0,
-    'max-score': 18,
+    'max-score': 100,
   });
   expect(await run('grade concurrency --submission larg.ts --format classroom')).toBe('');
 });
