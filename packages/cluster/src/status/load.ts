@@ -2,6 +2,7 @@
 import { t } from '@weekend/messages/t';
 import { maxTimeoutFactor } from '@weekend/process/flags';
 import { adviceKey } from '../attach/advice.ts';
+import { withFlagAdvice } from '../flag-advice.ts';
 import type { RunningCluster } from '../running-cluster.ts';
 import type { NodeObservation } from './cluster-status.ts';
 import { listCrashReasons } from './crash.ts';
@@ -17,7 +18,8 @@ export function describeLoad(
 ): string | undefined {
   const count = countDelays(now) - countDelays(before);
   if (count < Math.max(1, now.filter(({ view }) => view).length) * minDelaysPerNode) return undefined;
-  return t(adviceKey('diagnosis-overloaded', now[0]), { count, factor: Math.min(5 * timeoutFactor, maxTimeoutFactor) });
+  const factor = Math.min(5 * timeoutFactor, maxTimeoutFactor);
+  return withFlagAdvice(t('diagnosis-overloaded', { count }), t(adviceKey('raise-timeouts', now[0]), { factor }));
 }
 
 /** Returns the failure, followed by the load if the computer was busy. The failure is first, because the load may not be its cause. */
