@@ -6,7 +6,14 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { announce } from '../../announce.tsx';
 import { words } from '../../messages/words.ts';
 import { InlineCode } from '../parts/inline-code.tsx';
-import { type ExtraScene, isAnswerPlaying, isQuestionOpen, playScene, useExtraScene } from '../scene/requests.ts';
+import {
+  type ExtraScene,
+  isAnswerPlaying,
+  isQuestionOpen,
+  playRequest,
+  playScene,
+  useExtraScene,
+} from '../scene/requests.ts';
 import { useLastGrade } from '../scene/use-last-grade.ts';
 import { gradeForScene } from './grades.ts';
 import { focusMainButton } from './main-button.ts';
@@ -76,7 +83,8 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
   // The run of an earlier answer opens at its deciding beat.
   const isNewAnswer = useRef(choice).current !== choice;
   useEffect(() => {
-    if (isNewAnswer && picture) playScene();
+    // Stays on this tab, because a narrow screen would hide the explanation.
+    if (isNewAnswer && picture) playRequest.value = {};
     // A new grade can take the film away.
     if (!picture && isAnswerPlaying.value) reveal();
   }, [isNewAnswer, Boolean(picture)]);
@@ -143,6 +151,11 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
           <br />
           <Sentence text={reason} />
         </p>
+      )}
+      {isRevealed && picture && (
+        <button type="button" class="link narrow-only" onClick={playScene}>
+          {words.value.grade.film.watchHarm}
+        </button>
       )}
       <button type="button" class="link" onClick={leave}>
         {choice ? w.close : w.skip}
