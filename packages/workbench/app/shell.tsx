@@ -64,7 +64,12 @@ const TopBar = () => (
     </a>
     <nav aria-label={words.value.shell.pages}>
       {menu.map((name) => (
-        <a key={name} href={linkTo(name)} aria-current={route.value.page === name ? 'page' : undefined}>
+        <a
+          key={name}
+          href={linkTo(name)}
+          aria-current={route.value.page === name ? 'page' : undefined}
+          onClick={(event) => stayInPlayground(event, name)}
+        >
           {words.value.shell.titles[name]}
         </a>
       ))}
@@ -87,6 +92,12 @@ const TopBar = () => (
     </button>
   </header>
 );
+
+/** Opening the playground again would pause its run, and lose the other branches. */
+function stayInPlayground(event: MouseEvent, target: PageName): void {
+  const opensNewTab = event.ctrlKey || event.metaKey || event.shiftKey;
+  if (target === 'playground' && route.peek().page === target && !opensNewTab) event.preventDefault();
+}
 
 /** The button for the other language. Its text is in that language, for users who do not understand the current one. */
 const OtherLanguage = () =>
