@@ -202,6 +202,16 @@ test.for([
   await expect(pendingWrite).rejects.toThrow('the store is full (quota: 7 MB). Delete keys');
 });
 
+test.for([
+  [{ limit: 'size', amount: 7e6, requiredHeapMb: 800 }, 'NODE_OPTIONS=--max-old-space-size=800'],
+  [{ limit: 'sessions', amount: 8 * 2 ** 20 }, 'the list of sessions is full (limit: 8 MB). Destroy'],
+] as const)('the refusal %j names the way out', async ([full, advice]) => {
+  const { asker: client, last } = createClient();
+  const pendingWrite = client.write(write, 1_000);
+  client.onReply({ kind: 'NodeReply', id: last().request.id, answer: { kind: 'full', ...full } });
+  await expect(pendingWrite).rejects.toThrow(advice);
+});
+
 test('from 2,000 writes on, a write waits for a free session, and its timeout includes the wait', async () => {
   const { asker: client, sent, answer, last } = createClient();
   const outcomes = Promise.allSettled(Array.from({ length: 2_002 }, () => client.write(write, 1_000)));

@@ -5,24 +5,32 @@ import { getHeapStatistics } from 'node:v8';
 
 export interface Quota {
   bytes: number;
+  /** If the quota was lowered to fit the heap: the heap in MB that the requested quota needs. */
+  requiredHeapMb: number | undefined;
+  nodes: number;
   freeDisk(): number;
 }
 
 /** A node also keeps its log and up to three snapshots. With zero bytes as values, each has six times the size of the store. */
 const memoryRatio = 40;
 
+const quotaFor = (memory: number): number => Math.ceil(memory / memoryRatio / 1e6);
+
 /** How long a measurement of the disk is used, in milliseconds. */
 const diskCacheTime = 20;
 
-/** `megabytes` replaces the default quota. */
+/** `megabytes` replaces the default quota, as far as the heap can hold it. */
 export function createQuota(data: string, nodes: number, megabytes: number | undefined): Quota {
   // A node cannot see whether the containers of its peers run on the same computer, so it leaves a share for each node.
   const share = totalmem() / nodes;
-  const memory = Math.min(share, getHeapStatistics().heap_size_limit, process.constrainedMemory() || share);
+  const heapQuota = quotaFor(getHeapStatistics().heap_size_limit);
+  const requested = megabytes ?? quotaFor(Math.min(share, process.constrainedMemory() || share));
   let freeBytes = Number.MAX_SAFE_INTEGER;
   let measuredAt = Number.NEGATIVE_INFINITY;
   return {
-    bytes: 1e6 * (megabytes ?? Math.ceil(memory / memoryRatio / 1e6)),
+    bytes: 1e6 * Math.min(requested, heapQuota),
+    requiredHeapMb: megabytes && megabytes > heapQuota ? megabytes * memoryRatio : undefined,
+    nodes,
     freeDisk() {
       if (performance.now() - measuredAt < diskCacheTime) return freeBytes;
       measuredAt = performance.now();

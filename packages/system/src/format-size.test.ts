@@ -15,6 +15,7 @@ test('a file is refused only above its limit', () => {
 });
 
 test('a file that needs a larger heap is refused, and fits into the heap that the message names', () => {
-  expect(() => requireHeap('a.edn', 1e9, 1e9)).toThrow('--max-old-space-size=1050');
-  expect(() => requireHeap('a.edn', 1e9, (1050 + 192) * 2 ** 20)).not.toThrow();
+  expect(() => requireHeap('a.edn', 1e9, 1e9)).toThrow('--max-old-space-size=1230');
+  // The size of the young generation, which adds to the limit, depends on the version of Node.js.
+  expect(() => requireHeap('a.edn', 1e9, 1230 * 2 ** 20)).not.toThrow();
 });

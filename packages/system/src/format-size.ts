@@ -30,5 +30,5 @@ export const usableHeap = (heapLimit: number): number => Math.max(heapLimit - re
 /** Refuses a file whose content could fill the heap, because Node.js would then abort. */
 export function requireHeap(file: string, neededBytes: number, heapLimit: number): void {
   if (neededBytes > usableHeap(heapLimit))
-    throw new UserError(t('input-needs-memory', { file, mb: Math.ceil(neededBytes / 1e6) + 50 }));
+    throw new UserError(t('input-needs-memory', { file, mb: Math.ceil((neededBytes + reservedHeap) / 1e6) }));
 }

@@ -1,5 +1,5 @@
 /** Reads the file for `weekend check`, and finds the value of an option in the list of allowed values. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { getHeapStatistics } from 'node:v8';
 import { type Budget, decodeText } from '@weekend/checkers';
@@ -14,8 +14,10 @@ import type { CheckOptions } from './options.ts';
 export function parseFile<T>(file: string, parse: (text: string) => T): T {
   let bytes: Uint8Array;
   try {
+    requireSize(file, statSync(file).size, maxFileBytes);
     bytes = readFileSync(file);
   } catch (error) {
+    if (error instanceof UserError) throw error;
     const problem = t('check-unreadable', { file: resolve(file), code: (error as Error).message.replace(/, .*/s, '') });
     throw new UserError([problem, ...suggestGrade(file)].join('\n'));
   }
@@ -39,6 +41,7 @@ const heapPerList = 250;
 const heapLimit = getHeapStatistics().heap_size_limit;
 
 function decodeWithinMemory(file: string, bytes: Uint8Array): string {
+  // The size of a pipe is known only now.
   requireSize(file, bytes.length, maxFileBytes);
   let needed = bytes.length * heapPerByte;
   // The text alone can fill a small heap.

@@ -20,3 +20,7 @@ test('the status warns before the disk is full', () => {
   expect(noteOf({ ...limits, freeDiskBytes: 79e6 })).toContain('79 MB free. Below 40 MB');
   expect(noteOf({ ...limits, freeDiskBytes: 80e6 })).toBe('');
 });
+
+test('the status names the heap for a quota that the leader has lowered', () => {
+  expect(noteOf({ ...limits, requiredHeapMb: 20_000 })).toMatch(/to 100 MB.* NODE_OPTIONS=--max-old-space-size=20000/);
+});

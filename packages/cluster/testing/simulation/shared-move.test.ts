@@ -140,8 +140,8 @@ test.for(['kv-store.ts', ...files])('%s: the shared move changes neither the sto
     expect(pairs.every(({ key }, i) => key > (pairs[i - 1]?.key ?? ''))).toBe(true);
     sharedPuts += large.countSharedPuts();
   });
-  fc.assert(property, { numRuns: 30, examples: [[withWaitingRead]] });
-  expect(sharedPuts).toBeGreaterThan(0);
+  await fc.assert(property, { numRuns: 30, examples: [[withWaitingRead]] });
+  expect(sharedPuts).toBeGreaterThan(10);
 });
 
 const put = (key: string): Step => ({ kind: 'put', key, value: 'x', flags: 0 });

@@ -2,6 +2,7 @@
 import type { Millis } from '@weekend/protocol';
 import type { Write } from '../kv/client-messages.ts';
 import * as sorted from '../kv/sorted-list.ts';
+import { trackSessions } from '../quota/usage.ts';
 import type { State } from '../state.ts';
 import type { Index } from '../term-and-index.ts';
 import { KeyDraft } from './key-draft.ts';
@@ -47,6 +48,7 @@ export function endExpired(entry: LockEntry): void {
 export function releaseLocks({ state, locks, index, write }: LockEntry, sessions: readonly LockSession[]): void {
   if (sessions.length === 0) return;
   locks.sessionsChangedAt = index;
+  trackSessions(state, [], sessions);
   const byId = new Map<string | null, LockSession>(sessions.map((session) => [session.key, session]));
   const draft = new KeyDraft(state.kv.machine.pairs, locks, index);
   const keys: string[] = [];

@@ -1,8 +1,9 @@
 /** Tests which writes a leader refuses at each limit. */
 import { expect, test } from 'vitest';
-import { newSession, transaction } from '../../testing/lock-leader.ts';
+import { newSession, startLeader as startLockLeader, transaction } from '../../testing/lock-leader.ts';
 import { leader, logOf, testNode } from '../../testing/test-node.ts';
 import type { ClientOperation, Pair } from '../kv/client-messages.ts';
+import { maxReplySize } from '../kv/reply-size.ts';
 import type { LockOperation, NodeReply } from '../locks/lock-messages.ts';
 import { emptyLocks } from '../locks/lock-state.ts';
 import type { State } from '../state.ts';
@@ -15,9 +16,9 @@ const pairOf = (key: string): Pair => ({ key, value, flags: 0, createIndex: 1, m
 const put = (key: string, text = value): ClientOperation => ({ kind: 'put', key, value: text, flags: 0 });
 
 /** Returns a leader that stores the keys a and b. `ask` returns the exceeded limit, or `accepted`. */
-function startLeader({ bytes = 400, freeDisk = 1e9, keys = ['a', 'b'], hasSnapshots = true } = {}) {
+function startLeader({ bytes = 400, nodes = 1, freeDisk = 1e9, keys = ['a', 'b'], hasSnapshots = true } = {}) {
   const node = testNode(
-    quotaRules({ bytes, freeDisk: () => freeDisk }),
+    quotaRules({ bytes, nodes, freeDisk: () => freeDisk }),
     { role: leader() },
     { stages: hasSnapshots ? { snapshots: {} } : {}, inner: { deliver: ({ state }) => state.log.push(...logOf(2)) } },
   );
@@ -111,12 +112,38 @@ test.for([
   expect(ask(put('a'))).toBe(result);
 });
 
-test('sessions count until they end', () => {
-  const { state } = startLeader();
-  const session = { ...newSession, name: 'x'.repeat(50), createIndex: 1, expiresAt: null };
-  const sizeWith = (locks: Partial<State['locks']>) =>
-    describeUsage(Object.assign(state, { locks: { ...emptyLocks(), ...locks } })).storeBytes;
-  expect([sizeWith({ sessions: [session], sessionsChangedAt: 1 }), sizeWith({ sessionsChangedAt: 2 })]).toEqual([
-    550, 400,
-  ]);
+test('the nodes share the free space of the disk, and the status shows the space of all nodes', () => {
+  const freeDisk = 5 * (32_000_000 + 6 * 400 + 200);
+  const { ask, run, state } = startLeader({ nodes: 5, freeDisk });
+  expect(ask(put('a'))).toBe('accepted');
+  run('applyCommitted');
+  expect(ask(put('a'))).toBe('disk');
+  expect(describeUsage(state)).toMatchObject({ freeDiskBytes: freeDisk, requiredDiskBytes: freeDisk - 5 * 200 });
+});
+
+test('a session is refused if the list of sessions would pass 8 MB, but a key is not', () => {
+  const { ask, run, state } = startLeader({ bytes: 1e9 });
+  const session = { ...newSession, name: 'x'.repeat(maxReplySize - 200), createIndex: 1, expiresAt: null };
+  state.locks = { ...emptyLocks(), sessions: [session] };
+  run('start');
+  expect([ask(put('c')), ask(createSession), ask(createSession)]).toEqual(['accepted', 'accepted', 'sessions']);
+  state.locks.sessions.push(session);
+  run('start');
+  expect(ask(put('d'))).toBe('accepted');
+});
+
+test('sessions count until they are replaced, destroyed or expired', () => {
+  const { usage } = startLeader().state;
+  const { state, create, ask, passTo } = startLockLeader({ usage } as Partial<State>);
+  const sizes = [
+    () => create('a', { name: 'x'.repeat(50) }),
+    () => create('a', { name: 'x' }),
+    () => create('b', { ttl: 100 }),
+    () => ask({ kind: 'session-destroy', session: 'a' }),
+    () => passTo(1_000),
+  ].map((step) => {
+    step();
+    return describeUsage(state).storeBytes;
+  });
+  expect(sizes).toEqual([550, 501, 601, 500, 400]);
 });
