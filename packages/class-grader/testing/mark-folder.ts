@@ -2,9 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SubmissionGrader } from '../src/graders.ts';
-import { markClass } from '../src/marking/mark-class.ts';
+import { type MarkedClass, markClass } from '../src/marking/mark-class.ts';
 import { type MarkingOptions, planRun } from '../src/marking/plan.ts';
-import type { ClassReport, CountedReport } from '../src/report/document.ts';
 import { readFilesBelow } from '../src/swarm/swarm-job.ts';
 import { gradeWithPoints } from './grades.ts';
 
@@ -23,18 +22,16 @@ const grader: SubmissionGrader = async ({ stage, file }) => {
 };
 
 /** Returns the report, and the lines about settings, changes and warnings. */
-export async function markFolder(
-  folder: string,
-  options: MarkingOptions,
-): Promise<{ report: ClassReport; counted: CountedReport; lines: string[] }> {
+export async function markFolder(folder: string, options: MarkingOptions): Promise<MarkedClass & { lines: string[] }> {
   const plan = await planRun(folder, options, '1.0.0');
   mkdirSync(plan.out, { recursive: true });
-  const { report, counted } = await markClass(plan, {
+  const marked = await markClass(plan, {
     jobs: 1,
     grader,
     signal: new AbortController().signal,
     printLine: () => {},
   });
+  const { report } = marked;
   writeFileSync(join(plan.out, 'class.json'), JSON.stringify(report));
-  return { report, counted, lines: [report.settings, report.changes, report.warnings].flatMap((lines) => lines ?? []) };
+  return { ...marked, lines: [report.settings, report.changes, report.warnings].flatMap((lines) => lines ?? []) };
 }

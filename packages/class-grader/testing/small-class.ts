@@ -5,6 +5,7 @@ import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { parse } from 'csv-parse/sync';
 import type { MarkingOptions } from '../src/marking/plan.ts';
 import type { ClassReport, CountedReport } from '../src/report/document.ts';
+import type { FeedbackPage } from '../src/report/feedback-zip.ts';
 import { markFolder } from './mark-folder.ts';
 
 interface SmallClass {
@@ -22,6 +23,7 @@ interface SmallClass {
   ): Promise<{
     report: ClassReport;
     counted: CountedReport;
+    feedback: readonly FeedbackPage[];
     text: string;
     grades?: string[];
     grade: string | undefined;
@@ -41,7 +43,7 @@ export function createSmallClass(): SmallClass {
     },
     async run(options = {}, lastRoster = 'named') {
       roster = options.roster ?? (lastRoster === 'named' ? roster : undefined);
-      const { report, counted, lines } = await markFolder(join(root, 'class'), {
+      const { report, counted, feedback, lines } = await markFolder(join(root, 'class'), {
         ...options,
         ...(roster && { roster }),
       });
@@ -53,6 +55,7 @@ export function createSmallClass(): SmallClass {
       return {
         report,
         counted,
+        feedback,
         text: lines.join('\n'),
         ...(grades && { grades }),
         grade: grades && (grades.at(-1) ?? ''),

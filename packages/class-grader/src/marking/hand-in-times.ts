@@ -31,18 +31,12 @@ export interface PossibleTimes {
 }
 
 /** `stages`: the results that count. */
-export function findTimes(
-  { student, person }: Identity,
-  stages: readonly StageResult[],
-  seen: MoodleHandIns,
-): PossibleTimes {
+export function findTimes({ student, person }: Identity, stages: readonly StageResult[]): PossibleTimes {
   if (student?.system === 'canvas' || student?.system === 'blackboard') return timesOfAttempts(student, stages);
   const stated = { submitted: person?.submitted, isLate: person?.isLate };
   if (!person || !student?.handIns.length) return { times: [stated] };
   if (student.system !== 'moodle') return { times: [stated, {}], doubt: t('time-other-channel') };
-  const change = changeOf({ student, person }, seen);
-  const isWorksheetOld = person.status === 'undated' || (change === 'files' && student.moodleFiles?.isFromMoodle);
-  return { times: [stated], ...(isWorksheetOld && { doubt: t('time-old-worksheet'), isUnknown: true }) };
+  return { times: [stated], ...(person.status === 'undated' && { doubt: t('time-old-worksheet'), isUnknown: true }) };
 }
 
 /** Returns the times of a person who may have a submission that could not be matched. */
@@ -74,8 +68,8 @@ const timeOf = (person: Person | undefined): number | undefined => parseSubmissi
 /** Adds the hand-ins whose files and time belong together. */
 export function recordHandIns(all: readonly Identity[], seen: MoodleHandIns): MoodleHandIns {
   const added = all.flatMap(({ student, person }) => {
-    const [files, at, change] = [student?.moodleFiles, timeOf(person), changeOf({ student, person }, seen)];
-    if (!files || !person || at === undefined || student?.refused || (change && files.isFromMoodle)) return [];
+    const [files, at] = [student?.moodleFiles, timeOf(person)];
+    if (!files || !person || at === undefined || student?.refused) return [];
     return [[person.id, { hash: files.hash, at }] as const];
   });
   return { ...seen, ...Object.fromEntries(added) };

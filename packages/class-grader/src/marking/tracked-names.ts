@@ -49,5 +49,5 @@ function wouldBeAdded(path: string): boolean {
   return Boolean(spawnSync('git', [...args, '--', realpathSync(path)], { cwd: root, encoding: 'utf8' }).stdout);
 }
 
-const isTracked = (file: string): boolean =>
+export const isTracked = (file: string): boolean =>
   spawnSync('git', ['ls-files', '--error-unmatch', '--', basename(file)], { cwd: dirname(file) }).status === 0;

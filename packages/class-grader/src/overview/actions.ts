@@ -21,12 +21,15 @@ function actionsOf(row: StudentRow): Action[] {
   const who = { student: row.student, name: nameOf(row) };
   if (row.questions) return [{ ...who, kind: 'blank', why: row.questions.join(' ') }];
 
-  const overrides = row.mark?.overrides ?? [];
-  if (overrides.includes('mark')) return [];
+  if (row.mark?.overrides?.includes('mark')) return [];
 
-  const needsLook = row.draft || row.stages.some((each) => didNotRun(each) && !overrides.includes(each.stage));
+  const needsLook = row.draft || findBrokenStages(row).length > 0;
   return needsLook ? [{ ...who, kind: 'check', why: notesOf(row).join('; ') }] : [];
 }
+
+/** Returns the stages whose file cannot run, unless an override sets their points. */
+export const findBrokenStages = ({ stages, mark }: StudentRow): string[] =>
+  stages.filter((each) => didNotRun(each) && !mark?.overrides?.includes(each.stage)).map(({ stage }) => stage);
 
 /** Returns whether a file that counts has no points because it cannot run. One stray character can cause that. */
 const didNotRun = (result: StageResult): boolean =>

@@ -100,7 +100,7 @@ test('the way in which a roster was saved does not change the result', async () 
     quoted: fc.boolean(),
     eof: fc.boolean(),
   });
-  const encodings = fc.constantFrom<BufferEncoding>('utf8', 'utf16le', 'latin1');
+  const encodings = fc.constantFrom<BufferEncoding>('utf8', 'utf16le');
   const clean = fill(stringify(canvas), 'Jörg Müller');
   const property = fc.property(
     forms,
@@ -119,11 +119,11 @@ test.for([
   'Identifiant;Nom complet;Note;Note maximale;Dernière modification (note);Feedback par commentaires',
 ])('Moodle gets a scaled grade and feedback: %s', (head) => {
   const { lines } = fill(
-    `${head}\nParticipant 9;Jo;5;20;-;\nParticipant 1;Jo;;20,00;-;Good. Raft Weekend: election: 5 of 100.`,
+    `${head}\nParticipant 9;Jo;5;20;-;\nParticipant 1;Jo;;20,00;-;Good. [Raft Weekend: election: 5 of 100.]`,
     'Jo_1_assignsubmission_file',
   );
   expect(lines.slice(1)).toEqual([
-    'Participant 1,Jo,18,"20,00",-,"Good. Raft Weekend: election: 90 of 100, 1 milestone fails. 90 of 100 is 18 of 20."',
+    'Participant 1,Jo,18,"20,00",-,"Good. [Raft Weekend: election: 90 of 100, 1 milestone fails. 90 of 100 is 18 of 20.]"',
   ]);
 });
 
@@ -143,9 +143,10 @@ test.for<[string, string[]]>([
 });
 
 test.for([
-  ['<p>Raft Weekend: election: 5 of 100.</p><p>See me.</p>', '<p>NEW</p><p>See me.</p>'],
-  ['Raft Weekend: election: 5 / 100、マイルストーン 2 個が不合格. Plus 8.', 'NEW Plus 8.'],
-  ['Raft Weekend: election: 5 of 100 points, weight 1. Deadline: missed.', 'NEW Deadline: missed.'],
+  ['<p>[Raft Weekend: election: 5 of 100.]</p><p>See me.</p>', '<p>NEW</p><p>See me.</p>'],
+  ['[Raft Weekend: election: 5 / 100、マイルストーン 2 個が不合格.] Plus 8.', 'NEW Plus 8.'],
+  ['[Raft Weekend: a sentence of another release.] Deadline: missed [2 days].', 'NEW Deadline: missed [2 days].'],
+  ['[Raft Weekend: election: 5 of 100. See me [room 2].', '[Raft Weekend: election: 5 of 100. See me [room 2]. NEW'],
   ['Raft Weekend: well done.', 'Raft Weekend: well done. NEW'],
   ['- tidy', '&#45; tidy NEW'],
 ])('the teacher’s words in the comment %j stay', ([before, after]) => {
@@ -154,7 +155,7 @@ test.for([
     stringify([head, ['Participant 1', 'Jo', '', '100', before]]),
     'Jo_1_assignsubmission_file',
   ).lines;
-  expect(row).toContain(after?.replace('NEW', 'Raft Weekend: election: 90 of 100, 1 milestone fails.'));
+  expect(row).toContain(after?.replace('NEW', '[Raft Weekend: election: 90 of 100, 1 milestone fails.]'));
 });
 
 test.for(['Name,NetID', 'Name,Student No.', '氏名,学生番号', 'Student,ID', 'Nom,Matricule'])(
@@ -177,11 +178,6 @@ test('neither a row number, a partner nor a date identifies a student', () => {
 test('the number of a Moodle group is not taken for a participant', () => {
   const { lines, warnings } = fill('Identifier,Full name,Grade\nParticipant 31,Ben,', 'Red_31_assignsubmission_file');
   expect([lines[1], warnings[0]]).toEqual([undefined, expect.stringContaining('Red')]);
-});
-
-test('a list in Shift_JIS with one Japanese name gets a new column', () => {
-  const bytes = Buffer.concat([Buffer.from('Username,Name\nhs,'), Buffer.from('8db293a12089d48e71', 'hex')]);
-  expect(fill(bytes, '花子 佐藤').lines).toEqual(['Username,Name,Raft Weekend', 'hs,佐藤 花子,90']);
 });
 
 test.for<[string, RegExp]>([
@@ -312,11 +308,30 @@ test.for([
   expect(lines.slice(1)).toEqual(fits ? [`Participant 21,${name},90`] : []);
 });
 
-test.for<[Buffer, string, string | undefined]>([
-  [Buffer.from('Name,Login\nAda,ada1'), 'Ada', undefined],
-  [Buffer.from('Name,Login\nJörg,jw1'), 'Jörg', undefined],
-  [Buffer.from('\ufeffName,Login\nJörg,jw1', 'utf16le'), 'Jörg', undefined],
-  [Buffer.from('Name,Login\n\x8d\xb2\x93\xa1 \x89\xd4\x8e\x71,hs1', 'latin1'), '佐藤 花子', 'Shift_JIS'],
-])('only an encoding other than Unicode is a guess (%#)', ([bytes, name, encoding]) => {
-  expect(parseRoster(bytes)).toMatchObject({ people: [{ name }], guessedEncoding: encoding });
+test.for<[string, Buffer]>([
+  ['UTF-8', Buffer.from('Name,Login\nJörg \ufffd,jw1')],
+  ['UTF-8 with a byte-order mark', Buffer.from('\ufeffName,Login\nJörg \ufffd,jw1')],
+  ['UTF-16', Buffer.from('\ufeffName,Login\nJörg,jw1', 'utf16le')],
+])('a roster in %s is read', ([, bytes]) => {
+  expect(parseRoster(bytes).people[0]?.name).toMatch(/^Jörg/);
+});
+
+test.for<[string, Buffer, number]>([
+  ['Windows-1252', Buffer.from('Name,Login\r\nAda,ada1\r\nMagaña,am1\r\nJörg,jw1', 'latin1'), 3],
+  ['Shift_JIS', Buffer.from('Name,Login\n\x8d\xb2\x93\xa1 \x89\xd4\x8e\x71,hs1', 'latin1'), 2],
+  ['UTF-16 without a byte-order mark', Buffer.from('Name,Login\nAda,ada1', 'utf16le'), 1],
+])('a roster in %s is refused with its first such line', ([, bytes, line]) => {
+  expect(() => parseRoster(bytes)).toThrow(new RegExp(`line ${line}: .*"CSV UTF-8"`));
+});
+
+test('the one column that contains Raft Weekend gets the grades, with the maximum in its name', () => {
+  const column = 'Raft Weekend Points Grade <Numeric MaxPoints:20>';
+  const { lines } = fill(`Username,Essay draft,${column},End-of-Line Indicator\n#ada1,3,,#`, 'ada1');
+  expect(lines).toEqual([`Username,${column},End-of-Line Indicator`, '#ada1,18,#']);
+});
+
+test.for(['Essay draft', 'Aircraft'])('the column %s is neither used nor suggested', (column) => {
+  const { lines, aboutColumn } = fill(`Name,Login,${column}\nAda Lee,ada1,3`, 'ada1');
+  expect(lines[1]).toBe('Ada Lee,ada1,3,90');
+  expect(aboutColumn.join()).not.toContain(column);
 });

@@ -4,6 +4,8 @@ import { t } from '@weekend/messages/t';
 export interface Entry {
   /** The path from the submission's root, with `/` as separator. */
   path: string;
+  /** Whether a zip archive has the path in an unknown code page, so that its letters outside ASCII can be wrong. */
+  hasCodePageName?: boolean;
   kind: 'file' | 'link' | 'other';
   /** The size of the file in bytes. */
   bytes: number;

@@ -1,5 +1,7 @@
 /** Classifies files of a submission by their names: archives, system files and stage files. */
 import { posix } from 'node:path';
+import { stageOfName } from '../files/stage-of-name.ts';
+import type { Stage } from '../stages.ts';
 
 export const isArchiveName = (path: string): boolean => /\.(zip|tar|tgz|gz|7z|rar|xz|bz2|tbz2?|txz)$/i.test(path);
 
@@ -36,6 +38,12 @@ export const isCodeName = (path: string): boolean => {
   const name = posix.basename(path);
   return /\.([cm]?tsx?)\b|\.txt$/i.test(name) && !/\.(test|spec|suite|d)\.[cm]?tsx?\b/i.test(name);
 };
+
+/** Returns whether a student may have uploaded this file in place of the stage's: `election.test.ts`, `election.js`, `election.pdf`. */
+export const isMistakenFor = (stage: Stage, path: string): boolean =>
+  stageOfName(path) === stage &&
+  !isCodeName(path) &&
+  (/\.[cm]?[jt]sx?\b/i.test(posix.basename(path)) || posix.basename(path).toLowerCase().startsWith(`${stage.name}.`));
 
 /** Returns the number of a copy: 2 for `election (2).ts` and `election-2.ts`, 1 for `election - Copy.ts`, 0 for other names. */
 export function copyNumber(path: string): number {

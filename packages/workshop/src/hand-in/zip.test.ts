@@ -17,20 +17,18 @@ function zipOf(names: readonly string[]): Buffer {
 }
 
 const noto: string = '\x94\x5c\x93\x6f\x88\xea\x98\x59';
-const nose: string = '\x94\x5c\x90\xa8\x8e\x9f\x98\x59';
 
-test.for<[string, string[], string[]]>([
-  ['Shift_JIS', [`${noto}/a.ts`, `${nose}/a.ts`, 'Lee/a.ts'], ['能登一郎/a.ts', '能勢次郎/a.ts', 'Lee/a.ts']],
-  ['Shift_JIS with backslashes', [`${noto}\\`, `${noto}\\a.ts`, `${noto}\\node_modules\\b.js`], ['能登一郎/a.ts']],
-  [
-    'one short Japanese name',
-    ['\x8d\xb2\x93\xa1/election.ts', 'Lee/election.ts'],
-    ['佐藤/election.ts', 'Lee/election.ts'],
-  ],
-  ['CP437', ['M\x81ller/a.ts', 'Jos\x82\\a.ts'], ['Müller/a.ts', 'José/a.ts']],
-  ['UTF-8 beside Shift_JIS', ['M\xc3\xbcller/a.ts', `${noto}/a.ts`], ['Müller/a.ts', '能登一郎/a.ts']],
-])('reads names in %s', async ([, names, paths]) => {
-  expect((await entriesOfZip(zipOf(names))).map(({ path }) => path)).toEqual(paths);
+test.for<[string, string, string, boolean]>([
+  ['ASCII', 'Lee\\a.ts', 'Lee/a.ts', false],
+  ['UTF-8 without its flag', 'M\xc3\xbcller/a.ts', 'Müller/a.ts', false],
+  ['CP437', 'Jos\x82\\a.ts', 'José/a.ts', true],
+  ['Shift_JIS', '\x8d\xb2\x93\xa1/election.ts', 'ì▓ôí/election.ts', true],
+])('reads a name in %s, and reports whether it is in a code page', async ([, name, path, hasCodePageName]) => {
+  expect(await entriesOfZip(zipOf([name]))).toMatchObject([{ path, hasCodePageName }]);
+});
+
+test('leaves out folders and generated files whose names are in a code page', async () => {
+  expect(await entriesOfZip(zipOf([`${noto}\\`, `${noto}\\node_modules\\b.js`]))).toEqual([]);
 });
 
 test.for(['../a.ts', '/a.ts', 'C:\\a.ts', `${noto}\\..\\..\\a.ts`])('refuses the name %j', async (name) => {

@@ -1,5 +1,4 @@
 /** Finds and reads `course.yaml`, the optional file with the rules of a course. */
-import { isUtf8 } from 'node:buffer';
 import { existsSync, readFileSync } from 'node:fs';
 import { basename, dirname, resolve } from 'node:path';
 import { t } from '@weekend/messages/t';
@@ -7,7 +6,7 @@ import { UserError } from '@weekend/system/errors';
 import { requireSize } from '@weekend/system/format-size';
 import { root } from '@weekend/system/paths';
 import { byCourseOrder } from '../course-table.ts';
-import { decodeUnicode } from '../loader/decode-unicode.ts';
+import { decodeLines } from '../files/decode-lines.ts';
 import { type Stage, stages } from '../stages.ts';
 import { type Counted, courseStages } from './counted.ts';
 import { courseFileNames as sharedNames } from './course-file-names.ts';
@@ -38,9 +37,12 @@ export async function loadCourse(given?: string, milestones?: Milestones): Promi
 /** Returns the file that a mentor's command loads: the private file if it is beside the shared one. A file of another name stands alone. */
 export function findMentorFile(given?: string): string | undefined {
   const file = given ?? findFile(['.', root], sharedNames) ?? findFile(['.', root], [privateName]);
-  const isShared = file !== undefined && sharedNames.includes(basename(file)) && existsSync(file);
-  return (isShared && findFile([dirname(file)], [privateName])) || file;
+  return file && existsSync(file) && existsSync(privateFileOf(file)) ? privateFileOf(file) : file;
 }
+
+/** Returns the file for the students' names of a course. A file of another name stands alone. */
+export const privateFileOf = (file: string): string =>
+  sharedNames.includes(basename(file)) ? resolve(dirname(file), privateName) : file;
 
 const findFile = (folders: readonly string[], names: readonly string[]): string | undefined =>
   folders.flatMap((folder) => names.map((name) => resolve(folder, name))).find((file) => existsSync(file));
@@ -86,9 +88,5 @@ function readText(file: string): string {
     throw new UserError(t('course-unreadable', { file, why: (error as Error).message }));
   }
   requireSize(file, bytes.length, maxBytes);
-  const lines = decodeUnicode(bytes).split(/\r\n?|\n/);
-  // The decoder writes U+FFFD for invalid bytes, but a valid file can contain this character too.
-  const line = isUtf8(bytes) ? 0 : lines.findIndex((each) => each.includes('\ufffd')) + 1;
-  if (line > 0) throw new UserError(t('course-mistake', { file, line, why: t('course-encoding') }));
-  return lines.join('\n');
+  return decodeLines(bytes, (line) => new UserError(t('course-mistake', { file, line, why: t('course-encoding') })));
 }

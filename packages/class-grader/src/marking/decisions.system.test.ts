@@ -1,0 +1,153 @@
+/** Tests that a teacher's decision lasts, and that the suggested overrides end their questions. */
+import { execFileSync } from 'node:child_process';
+import { appendFileSync, readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { stringify } from 'csv-stringify/sync';
+import { expect, test } from 'vitest';
+import { zip } from '../../testing/archives.ts';
+import { createSmallClass, solution } from '../../testing/small-class.ts';
+import { listActions } from '../overview/actions.ts';
+import type { CountedReport } from '../report/document.ts';
+
+const perDay = 'deadline: 2026-12-01\ntimezone: UTC\nlate: { percent-per-day: 10 }\n';
+const list = (grade = ''): string => `Name,ID,Login,Raft Weekend\nAda,7,ada,${grade}`;
+const worksheet = (grade = '', comment = ''): string =>
+  stringify([
+    ['Identifier', 'Full name', 'Grade', 'Maximum grade', 'Last modified (submission)', 'Feedback comments'],
+    ['Participant 7', 'Ada', grade, '100', '1 December 2026 10:00', comment],
+  ]);
+const download = (passes: number): Buffer =>
+  zip([{ name: 'Ada_7_assignsubmission_file/election.ts', data: solution(passes) }]);
+
+/** Returns the suggested lines as the teacher completes them. */
+const complete = ({ overrides }: CountedReport, value: number): string =>
+  `${overrides?.lines.join('\n').replaceAll('NUMBER', String(value))}\n`;
+
+test('files that differ at an equal time are a question, which only their override ends', async () => {
+  const { write, run } = createSmallClass();
+  const course = write('course.yaml', `stages: 3\n${perDay}`);
+  write('class/a.zip', download(2));
+  await run({ course, roster: write('roster.csv', worksheet()) });
+  write('roster.csv', worksheet('20.00'));
+  write('class/a.zip', download(1));
+  const { counted, grade } = await run();
+  expect(grade).toBe('');
+  expect(counted.students[0]?.questions).toEqual([expect.stringMatching(/^(?!.*days-late).*files differ.*override/)]);
+  expect(counted.overrides?.file).toBe(course);
+
+  write('course.yaml', `stages: 3\n${perDay}overrides: { student: Ada, days-late: 0, reason: checked }`);
+  expect((await run()).grade).toBe('');
+
+  write('course.yaml', `stages: 3\n${perDay}${complete(counted, 35)}`);
+  const decided = await run();
+  expect([decided.grade, listActions(decided.counted), decided.counted.overrides]).toEqual(['35', [], undefined]);
+});
+
+test('the suggested points of two stages keep the deduction for lateness', async () => {
+  const { write, run } = createSmallClass();
+  write('class/HW_ada_attempt_2026-12-03-10-00-00_election.ts', solution(1));
+  write('class/HW_ada_attempt_2026-12-03-10-00-00_rest.rar', 'Rar!');
+  const course = write('course.yaml', `stages: 3-4\n${perDay}`);
+  appendFileSync(course, complete((await run({ course, roster: write('roster.csv', list()) })).counted, 50));
+  expect((await run()).grade).toBe('40');
+});
+
+test('without a course, the suggested lines keep the stages and the scale', async () => {
+  const { write, run } = createSmallClass();
+  write('class/ada/election.test.ts', '');
+  write('class/ada/log-replication.ts', solution(0, 'logReplication'));
+  const { counted, grade } = await run({ stage: ['3', '4'], roster: write('roster.csv', list()) });
+  expect([grade, counted.overrides?.file]).toEqual(['', resolve('course.yaml')]);
+  expect(counted.students[0]?.questions).toEqual([expect.stringContaining('election.test.ts, but not election.ts')]);
+
+  expect((await run({ course: write('course.yaml', complete(counted, 80)) })).grade).toBe('80');
+});
+
+test.for([
+  ['election.js', ''],
+  ['election.pdf', ''],
+  ['notes.md', '0'],
+  ['log-replication.test.ts', '0'],
+])('%s beside another stage’s file gives the grade "%s"', async ([name, grade]) => {
+  const { write, run } = createSmallClass();
+  write(`class/ada/${name}`, 'text');
+  write('class/ada/log-replication.ts', solution(0, 'logReplication'));
+  expect((await run({ stage: ['3', '4'], roster: write('roster.csv', list()) })).grade).toBe(grade);
+});
+
+test.for([
+  ['course.yaml', 'course.private.yaml'],
+  ['second.yaml', 'second.yaml'],
+])('if Git tracks %s, the overrides are suggested for %s', async ([name = '', expected]) => {
+  const { write, run, result } = createSmallClass();
+  write('class/ada/election.test.ts', '');
+  const course = write(name, 'stages: 3\n');
+  for (const args of [['init'], ['add', name]]) execFileSync('git', args, { cwd: result('..'), stdio: 'ignore' });
+  const { counted } = await run({ course, roster: write('roster.csv', list()) });
+  expect(counted.overrides?.file).toBe(result(`../${expected}`));
+
+  appendFileSync(result(`../${expected}`), complete(counted, 60));
+  expect((await run()).grade).toBe('60');
+});
+
+test('new work behind an override is listed', async () => {
+  const { write, run } = createSmallClass();
+  write('class/ada/election.ts', solution(1));
+  await run({ course: write('course.yaml', 'stages: 3\noverrides: { student: ada, mark: 50, reason: oral }') });
+  expect((await run()).report.changes).toEqual([]);
+  write('class/ada/election.ts', solution(2));
+  expect((await run()).report.changes).toEqual([expect.stringContaining('20 points instead of 10')]);
+});
+
+test.for([
+  [49.5, '50', 49.5, '50'],
+  [49.5, '60', 49.5, '60'],
+  [4, '4', 4.4, '4.4'],
+])(
+  'a run wrote %s, the roster has %s, and the calculation %s: the cell gets %s',
+  async ([first, cell, second, grade]) => {
+    const { write, run } = createSmallClass();
+    const course = (points: unknown): string =>
+      write('course.yaml', `stages: 3\noverrides: { student: ada, stage: 3, points: ${points}, reason: oral }`);
+    write('class/ada/election.ts', solution(1));
+    await run({ course: course(first), roster: write('roster.csv', list()) });
+    write('roster.csv', list(String(cell)));
+    course(second);
+    for (const later of [await run(), await run()])
+      expect([later.grade, listActions(later.counted)]).toEqual([grade, []]);
+    expect((await run({ replaceGrade: ['ada'] })).grade).toBe(String(second));
+  },
+);
+
+test('Moodle’s feedback of 0.22.0 is replaced, and the teacher’s sentences stay', async () => {
+  const { write, run, result } = createSmallClass();
+  write('class/a.zip', download(1));
+  const { report } = await run({ stage: ['3'], roster: write('roster.csv', worksheet()) });
+  // That release had other words, no brackets, and no such list in its settings.
+  const students = report.students.map((row) => ({ ...row, mark: { ...row.mark, steps: ['Old words.', 'Sum: 10.'] } }));
+  write('class-graded/class.json', JSON.stringify({ ...report, students }));
+  const { unmarkedFeedback: _, ...settings } = JSON.parse(readFileSync(result('settings.json'), 'utf8'));
+  write('class-graded/settings.json', JSON.stringify(settings));
+  write('roster.csv', worksheet('10', 'Good. Raft Weekend: Old words. Sum: 10. See me.'));
+
+  // The teacher uploads nothing between these runs.
+  await run();
+  await run();
+  const [, row] = parse(readFileSync(result('gradebook.csv')), { bom: true });
+  expect(row?.at(-1)).toMatch(/^Good\. \[Raft Weekend: [^\]]*10 of 100[^\]]*\] See me\.$/);
+});
+
+test('a class’s ZIP file is refused only if a student’s name is in a code page', async () => {
+  const { write, run } = createSmallClass();
+  const inCodePage = (...names: string[]): Buffer => {
+    const archive = zip(names.map((name) => ({ name, data: solution(1) })));
+    return Buffer.from(archive.toString('latin1').replaceAll('QQQQ', '\x8d\xb2\x93\xa1'), 'latin1');
+  };
+  write('class/all.zip', inCodePage('Ada_7_assignsubmission_file/QQQQ/election.ts'));
+  write('class/ben.zip', inCodePage('QQQQ/election.ts'));
+  expect((await run()).report.students.map(({ points }) => points.earned)).toEqual([10, 10]);
+
+  write('class/all.zip', inCodePage('QQQQ_7_assignsubmission_file/election.ts'));
+  await expect(run()).rejects.toThrow(/all.zip are not Unicode. Unpack/);
+});
