@@ -151,3 +151,23 @@ test('a backup has every acknowledged write, and a node sends two at a time', as
   ]);
   expect(outgoing.setTimeout.mock.calls).toEqual([1, 2, 3].map(() => [slowReaderTimeout]));
 });
+
+test('a large read returns the last result again only if the read, the keys and the index are the same', async () => {
+  const pair = { key: 'large', value: 'x', flags: 0, createIndex: 1, modifyIndex: 1 };
+  const first = { index: 5, pairs: [pair] };
+  async function isReused(next: object, read: Read = get('large', 'stale')): Promise<boolean> {
+    const results = [first, next].map((each) => structuredClone(each));
+    const reads = new SharedReads({ read: async () => results.shift() } as unknown as RetryingClient, 1_000);
+    reads.state = startNode().state;
+    const before = reads.read(get('large', 'stale'));
+    await vi.advanceTimersByTimeAsync(100);
+    const after = reads.read(read);
+    await vi.advanceTimersByTimeAsync(100);
+    expect(await after).toEqual(next);
+    return (await after) === (await before);
+  }
+  expect(await isReused(first)).toBe(true);
+  expect(await isReused({ ...first, index: 6 })).toBe(false);
+  expect(await isReused({ ...first, pairs: [{ ...pair, lock: { session: 's', lockIndex: 1 } }] })).toBe(false);
+  expect(await isReused(first, { kind: 'list', prefix: 'large', mode: 'stale' })).toBe(false);
+});

@@ -3,8 +3,9 @@
  * equal ones share a result. A node serves a large list from its own keys, so that the leader only confirms its index.
  */
 import { type LockResult, type ReadResult, RequestFailed, type RetryingClient } from '@weekend/client/gateway';
+import { findDifference } from '@weekend/protocol';
 import { isLockRead, type LockOperation, type Read, type State } from '@weekend/raft';
-import { maxBytesInProgress, smallSize } from '../limits.ts';
+import { largeSize, maxBytesInProgress, smallSize } from '../limits.ts';
 import { sizeOfLockOperation, sizeOfRead } from './read-size.ts';
 import { WorkQueue } from './work-queue.ts';
 
@@ -21,6 +22,8 @@ export class SharedReads {
   readonly #forwarded: WorkQueue;
   /** The last estimate. All watchers of a prefix need it at the same time. */
   #estimate = { of: '', size: 0 };
+  /** The last large result. The garbage collector may free it. */
+  #last: { of: string; result: WeakRef<ReadResult> } | undefined;
 
   constructor(store: RetryingClient, holdTimeout: number) {
     this.#store = store;
@@ -43,7 +46,7 @@ export class SharedReads {
       const result = await this.#store.read(read, timeout);
       // Lets the node send its heartbeats before the callers encode a large result.
       if (size >= maxBytesInProgress) await pause(catchUpInterval);
-      return result;
+      return size < largeSize ? result : this.#reuseLast(read, result);
     });
   }
 
@@ -68,6 +71,15 @@ export class SharedReads {
       }
       return this.state;
     });
+  }
+
+  /** Returns the last large result instead of an equal one, because its responses are encoded already. */
+  #reuseLast(read: Read, result: ReadResult): ReadResult {
+    const of = JSON.stringify([read, { ...result, pairs: [] }]);
+    const last = of === this.#last?.of ? this.#last.result.deref() : undefined;
+    if (last && !findDifference(last.pairs, result.pairs, 'pairs')) return last;
+    this.#last = { of, result: new WeakRef(result) };
+    return result;
   }
 
   #sizeOf(read: Read): number {
