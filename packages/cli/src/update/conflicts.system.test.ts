@@ -1,4 +1,5 @@
 /** Tests that the update of a clone replaces a committed change only if the user agrees. */
+import { globSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { framework, outdatedClone } from '../../testing/update/outdated-clone.ts';
 
@@ -14,6 +15,11 @@ function cloneWithChange(
   clone.remote.commit({ [file]: 'newer' });
   clone.commit({ [file]: own });
   return clone;
+}
+
+function answerUpdate(clone: ReturnType<typeof outdatedClone>, answer: string): string {
+  const node = `"${process.execPath}" --import data:text/javascript,process.stdin.isTTY=true`;
+  return clone.run('sh', '-c', `echo ${answer} | ${node} packages/create/update-clone.js`);
 }
 
 const changedCode = "type A = 'a' | 'b';\nconst f = (x) => x <= 1;\n";
@@ -41,31 +47,30 @@ test.each([
   ['', changedCode],
 ])('in a terminal, the answer "%s" decides about a conflict', (answer, expected) => {
   const clone = cloneWithChange(framework, changedCode);
-  const asTerminal = 'data:text/javascript,process.stdin.isTTY=true';
-  clone.run(
-    'sh',
-    '-c',
-    `echo ${answer} | "${process.execPath}" --import ${asTerminal} packages/create/update-clone.js`,
-  );
+  answerUpdate(clone, answer);
   expect(clone.read(framework)).toBe(expected);
 });
 
-test('a conflict needs no answer after a formatter, or if the update keeps the file', () => {
-  const formatted = cloneWithChange(framework, 'type A =\r\n  | "a"\r\n  | "b"\r\nconst f = x => x < 1\r\n');
-  expect([formatted.update(), formatted.read(framework)]).toEqual([expect.stringContaining('now has'), 'newer']);
+test('a conflict needs no answer if the update keeps the file', () => {
   expect(cloneWithChange('docs/a.md', changedCode).update()).toContain('Kept your docs/a.md');
 });
 
 test.each([
+  ["join('');", "join(' ');"],
+  ["f('a');", 'f("a")'],
   ['return a + b * c;', 'return (a + b) * c;'],
-  ['f(g(a), b);', 'f(g(a, b));'],
-  ['a === 1;', "a === '1';"],
-  ['[a, b] = c;', '[, a, b] = c;'],
-])('the change from %s to %s is no formatting', (released, own) => {
+])('the change from %s to %s needs an answer', (released, own) => {
   expect(cloneWithChange(framework, own, released).update()).toMatch(/Nothing was changed.*exit 2/s);
 });
 
-test('wrapped lines are formatting', () => {
-  const own = 'return (\n  f(\n    a,\n  ) &&\n  b\n);\nc && (\n  <p />\n);';
-  expect(cloneWithChange(framework, own, 'return f(a) && b;\nc && <p />;').update()).toContain('now has');
+test('one answer replaces all conflicting files, and their copies stay', () => {
+  const files = [framework, 'solutions/a.ts'];
+  const withText = (text: string) => Object.fromEntries(files.map((file) => [file, text]));
+  const clone = outdatedClone();
+  clone.remote.commit(withText('newer'));
+  clone.commit(withText('own'));
+  expect(answerUpdate(clone, 'y').match(/\[y\/N\]/g)).toHaveLength(1);
+  expect(files.map((file) => clone.read(file))).toEqual(['newer', 'newer']);
+  const copies = files.flatMap((file) => globSync(`.weekend/before-update-*/${file}`, { cwd: clone.path }));
+  expect(copies.map((file) => clone.read(file))).toEqual(['own', 'own']);
 });
