@@ -1,5 +1,6 @@
 /** Tests the questions and checks that keep a command from deleting keys. */
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
@@ -33,6 +34,31 @@ test('`down` asks in a terminal before it deletes keys, also those of stopped no
   await cluster('stop');
   expect([answer('', 'down').status, existsSync(home)]).toEqual([1, true]);
   expect([answer('y\n', 'down').status, existsSync(home)]).toEqual([0, false]);
+});
+
+test('`down` asks in a terminal even if its output is piped', options, async () => {
+  const { bin, env, folder, put, get } = await startCluster();
+  await put();
+  const args = ['--import', 'data:text/javascript,process.stdin.isTTY=true', bin, 'cluster', 'down'];
+  const result = spawnSync(process.execPath, args, { cwd: folder, env, input: '', encoding: 'utf8' });
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining('[y/N]') });
+  expect(await get()).toBe('kept');
+});
+
+test.for(['y\n', ''])('`down` respects a piped "no", and deletes after the input %j', options, async (input) => {
+  const { bin, env, folder, home, put, get } = await startCluster();
+  const pipe = (text: string) =>
+    spawnSync(process.execPath, [bin, 'cluster', 'down'], { cwd: folder, env, input: text }).status;
+  await put();
+  expect([pipe('n\n'), pipe('no'), await get()]).toEqual([1, 1, 'kept']);
+  expect([pipe(input), existsSync(home)]).toEqual([0, false]);
+});
+
+test('`down` deletes if its input stays open and silent', options, async () => {
+  const { bin, env, folder, home, put } = await startCluster();
+  await put();
+  const down = spawn(process.execPath, [bin, 'cluster', 'down'], { cwd: folder, env });
+  expect([await once(down, 'exit'), existsSync(home)]).toEqual([[0, null], false]);
 });
 
 test('`down` does not ask for an empty store', options, async () => {
