@@ -11,18 +11,13 @@ function fileWith(text: string): string {
   return file;
 }
 
-test.for([
-  ['autograder', 'PK\x03\x04setup.sh#!/bin/sh\napt-get install python3'],
-  ['class-csv', 'student,points,exam\nada,3,1\n'],
-  ['class-page', '<!doctype html>\n<html lang="en">\n<title>Our course</title>'],
-  ['replay-page', '<!doctype html>\n<html lang="en">\n<title>Our course</title>\n<style></style>'],
-  ['history-picture', '<svg xmlns="http://www.w3.org/2000/svg">\n<title>Logo</title></svg>'],
-] as const)('an output of the kind %s does not replace the user’s file of the same format', ([kind, text]) => {
-  expect(() => protectOutput(fileWith(text), kind)).toThrow('would replace');
+test('an output replaces only a file that begins with its signature', () => {
+  expect(() => protectOutput(fileWith('ours: 1'), /^ours/)).not.toThrow();
+  expect(() => protectOutput(fileWith('not ours'), /^ours/)).toThrow('would replace');
 });
 
 test('an output can be a new file, an empty file or a device', () => {
   const empty = fileWith('');
   for (const file of [undefined, `${empty}.new`, empty, devNull])
-    expect(() => protectOutput(file, 'class-csv')).not.toThrow();
+    expect(() => protectOutput(file, /^ours/)).not.toThrow();
 });
