@@ -4,13 +4,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { t } from '@weekend/messages/t';
 import { tryRead } from '@weekend/system/files/atomic-file';
 import { quoteArgument } from '@weekend/system/terminal/command-line';
+import type { Lineup } from '@weekend/workshop/lineup';
 import type { Stage } from '@weekend/workshop/stages';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { formatGenerateAgain, isChosen } from '../compose/generate-again.ts';
 import { parseGeneratedFile } from '../compose/generated-file.ts';
 import { listReadyStages } from '../config/cluster-lineup.ts';
 import type { ComposeContainer, ComposeProject } from '../config/parse-cluster-config.ts';
-import { type ListedNodes, readListedNodes } from './listed-nodes.ts';
 
 interface Differences {
   /** The containers that the file no longer lists. */
@@ -25,10 +25,9 @@ interface Differences {
 export function describeFileNotice(project: ComposeProject, at: WorkspacePaths = workspacePaths): string | undefined {
   const { name, file, containers } = project;
   if (!file) return undefined;
-  const text = tryRead(file);
-  const listed = readListedNodes(text);
-  const generated = parseGeneratedFile(text);
-  if (!listed || !generated) return undefined;
+  const generated = parseGeneratedFile(tryRead(file));
+  const listed = generated?.services;
+  if (!listed || ![...listed.values()].some(Boolean)) return undefined;
 
   const differences: Differences = {
     leftover: containers.filter(({ service }) => !listed.has(service)),
@@ -59,7 +58,7 @@ function formatDifferences({ leftover, outdated, ready }: Differences, file: str
 
 function chooseAdvice(
   { leftover, outdated, ready }: Differences,
-  listed: ListedNodes,
+  listed: ReadonlyMap<string, Lineup | undefined>,
 ): 'other-store' | 'fewer-nodes' | 'restart' {
   // Only the log store that wrote the data can read it.
   const store = 'log-store';

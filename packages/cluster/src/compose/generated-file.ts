@@ -10,7 +10,7 @@ import { escapeDollars, parseYaml, unescapeDollars } from './document.ts';
 export const settingsKey = 'x-weekend';
 
 /** The settings under `x-weekend`. */
-export interface Settings {
+interface Settings {
   /** Lets the generator restore a lost environment file. */
   project?: string | undefined;
   /** The folder of the file. It differs from the real folder in a copy, which needs its own project. */
@@ -25,17 +25,19 @@ export interface GeneratedFile extends Settings {
   firstStart: string | undefined;
   timeoutFactor: number | undefined;
   lineup: Lineup;
+  /** The lineup of each service, by its name, where it is known. Undefined if the file includes the services of other files. */
+  services: ReadonlyMap<string, Lineup | undefined> | undefined;
   image: string | undefined;
   basePort: string | undefined;
   subnet: string | undefined;
-  hasAddressRange: boolean;
 }
 
 /** The parts of the file that are read. After an edit, each part can be missing. */
 interface Contents {
   [settingsKey]?: Settings;
+  include?: unknown;
   services?: Record<string, Service | null>;
-  networks?: { cluster?: { ipam?: { config?: { subnet?: string; ip_range?: string }[] } } };
+  networks?: { cluster?: { ipam?: { config?: { subnet?: string }[] } } };
 }
 
 interface Service {
@@ -48,12 +50,12 @@ interface Service {
 /** Returns undefined for a text that is invalid, or describes no cluster. */
 export function parseGeneratedFile(text: string): GeneratedFile | undefined {
   const file = parseYaml(text).contents as Contents | null | undefined;
-  const node = Object.values(file?.services ?? {}).find((service) => service?.environment?.WEEKEND_PEERS);
+  const services = Object.entries(file?.services ?? {});
+  const node = services.find(([, service]) => service?.environment?.WEEKEND_PEERS)?.[1];
   if (!file || !node) return undefined;
 
   const variable = (name: string): string | undefined => toText(node.environment?.[`WEEKEND_${name}`]);
   const { project, folder, chosen } = file[settingsKey] ?? readHeading(text);
-  const pool = file.networks?.cluster?.ipam?.config?.[0];
   const port = node.ports?.[0];
   return {
     project: toText(project),
@@ -64,11 +66,18 @@ export function parseGeneratedFile(text: string): GeneratedFile | undefined {
     firstStart: variable('FIRST_START'),
     timeoutFactor: Number(variable('TIMEOUT_FACTOR')) || undefined,
     lineup: toLineup(variable('STAGES') ?? '', variable('STORE') ?? '') ?? {},
+    services: file.include ? undefined : new Map(services.map(([name, service]) => [name, readLineup(service)])),
     image: node.image,
     basePort: isRecord(port) ? toText(port.published) : toText(port)?.split(':').at(-2),
-    subnet: toText(pool?.subnet),
-    hasAddressRange: pool?.ip_range !== undefined,
+    subnet: toText(file.networks?.cluster?.ipam?.config?.[0]?.subnet),
   };
+}
+
+function readLineup(service: Service | null): Lineup | undefined {
+  const { WEEKEND_STAGES: stages, WEEKEND_STORE: store } = service?.environment ?? {};
+  if (typeof stages !== 'string' || typeof store !== 'string') return undefined;
+  // Only Compose knows the value of a variable.
+  return (stages + store).includes('$') ? undefined : toLineup(stages, store);
 }
 
 /** Returns the files of this computer that the values of WEEKEND_STAGES and WEEKEND_STORE name. */
