@@ -4,7 +4,9 @@ import { t } from '@weekend/messages/t';
 import { hasSealedFiles } from '@weekend/sealed/file';
 import { UserError } from '@weekend/system/errors';
 import { type ExitCode, exitCodes } from '@weekend/system/exit-codes';
+import { root } from '@weekend/system/paths';
 import { print } from '@weekend/system/terminal/output';
+import { findPublicFiles, requirePublic } from '@weekend/workshop/files/public-files';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
 import { viewNewLearner } from '@weekend/workshop/workspace/learner-store';
 import { checkStubs } from '../check-stubs.ts';
@@ -14,11 +16,11 @@ export async function site(path: string): Promise<ExitCode> {
   // A student's folder contains neither the site's sources nor its libraries.
   if (hasSealedFiles) throw new UserError(t('site-needs-repository'));
   const { writeSite } = await import('@weekend/workbench/site');
-  const { checkTracked } = await import('../student-folder/hand-out.ts');
+  const { listRequiredFiles } = await import('../student-folder/required-files.ts');
   const folder = resolve(path);
   const course = await loadCourse();
   checkStubs();
-  checkTracked(['docs/book/*/*.md', 'solutions/*/mutants/**/*.ts']);
+  requirePublic(listRequiredFiles(['docs/book/*/*.md', 'solutions/*/mutants/**/*.ts']), findPublicFiles(root));
   await writeSite(folder, { ...createWorkbenchBackend(course), stages: () => listCards(viewNewLearner(), course) });
   print(formatCourse(course));
   print(t('site-written', { folder }));

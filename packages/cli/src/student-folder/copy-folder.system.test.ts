@@ -3,11 +3,11 @@ import { cpSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/system/paths';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { findPublicFiles, runGit } from '@weekend/workshop/files/public-files';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { expect, test } from 'vitest';
 import { type Repository, repository } from '../../testing/update/repository.ts';
 import { CourseCopy } from './copy-folder.ts';
-import { runGit } from './hand-out.ts';
 
 const shared = ['.vscode/tasks.json', 'docs/API.md', 'exercises/03-election/README.md', 'exercises/tsconfig.json'];
 const withheld = ['.vscode/settings.json', 'docs/mentor/answers.md', 'exercises/own/lib/ballot.ts'];
@@ -17,9 +17,9 @@ const drafts = ['docs/exam/answers.md', 'exercises/03-election/election-solved.t
 const emptyFiles = (paths: readonly string[]): Record<string, string> =>
   Object.fromEntries(paths.map((path) => [path, '']));
 
-function copyCourse({ path }: Repository): { files: string[]; leftOut: string[]; target: string } {
+function copyCourse({ path }: Repository, origin?: 'npm'): { files: string[]; leftOut: string[]; target: string } {
   const target = temporaryFolder();
-  const copy = new CourseCopy(path, target);
+  const copy = new CourseCopy(path, target, findPublicFiles(path, origin));
   for (const name of ['.vscode', 'docs', 'exercises']) copy.add(name);
   const files = globSync(['.vscode/*', '{docs,exercises}/**/*.*'], { cwd: target });
   return { files: files.sort(), leftOut: copy.leftOut.sort(), target };
@@ -35,6 +35,25 @@ test('copies the tracked files, except the mentor’s guide, protocols, settings
   const { files, leftOut, target } = copyCourse(course);
   expect([files, leftOut]).toEqual([[...shared, ...handouts].sort(), [...courses, ...drafts].sort()]);
   expect(globSync('docs/exam', { cwd: target })).toEqual([]);
+  expect(copyCourse(course, 'npm')).toMatchObject({ files, leftOut });
+});
+
+test('a commit that npm packs without Git keeps its handouts, but not the mentor’s guide or course', () => {
+  const course = repository(temporaryFolder());
+  const handouts = ['docs/handout.md', 'exercises/03-election/worksheet.md'];
+  course.write(emptyFiles([...shared, ...handouts, ...withheld, ...courses]));
+  expect(copyCourse(course, 'npm')).toMatchObject({ files: [...shared, ...handouts].sort(), leftOut: courses });
+});
+
+test.for([
+  ['NFC', 'NFD'],
+  ['NFD', 'NFC'],
+])('a name that Git has in %s is public in %s', ([inGit, onDisk]) => {
+  const course = repository(temporaryFolder());
+  course.git('init');
+  course.commit({ ['docs/ガイド.md'.normalize(inGit)]: '' });
+  const paths = ['docs/ガイド.md'.normalize(onDisk), 'docs/カイト.md'];
+  expect(paths.map(findPublicFiles(course.path))).toEqual([true, false]);
 });
 
 test('without Git, copies the stages and the linked pages, also inside another repository', () => {
@@ -59,35 +78,56 @@ test('a download of this repository hands out the same files as a clone', { tags
   expect(withoutGit).toMatchObject({ files: copyCourse(download).files, leftOut: [] });
 });
 
-test('an untracked part of a stage or of the framework stops a kit and a site, and so does a page on a site', () => {
+const commands = {
+  book: ['packages/book/src/main.ts', 'build', 'out', '--no-pdf'],
+  site: ['packages/cli/bin/weekend.js', 'site', 'out'],
+  kit: ['packages/cli/bin/weekend.js', 'kit', 'out'],
+  starter: ['packages/tools/src/release/main.ts'],
+};
+
+function createCourse(): Repository {
   const course = repository(copyRepository());
+  for (const path of ['.gitignore', 'biome.json', 'tsconfig.base.json', 'README.md', 'README.ja.md', 'docs'])
+    cpSync(join(root, path), join(course.path, path), { recursive: true });
+  course.write({ 'docs/book/en/exam.md': '# Exam', 'exercises/03-election/try.ts': '' });
+  return course;
+}
+
+function listRefused(course: Repository, output: keyof typeof commands): string[] | undefined {
+  const printed = course.run(process.execPath, ...commands[output]);
+  return /git add.*?\n(.*?)\n(?! {2}\w)/s.exec(printed)?.[1]?.trim().split(/\s+/);
+}
+
+test('each output refuses the untracked files that it cannot leave out', () => {
+  const course = createCourse();
+  const [page, task] = ['docs/book/en/exam.md', 'exercises/03-election/README.md'];
   const untracked = [
+    task,
     'exercises/03-election/package.json',
     'packages/raft/src/own.ts',
     'solutions/03-election/election.ts',
   ];
-  for (const file of ['biome.json', 'tsconfig.base.json']) cpSync(join(root, file), join(course.path, file));
   course.write({
     'packages/raft/src/own.ts': '',
-    'docs/book/en/exam.md': '# Exam',
-    'exercises/03-election/try.ts': '',
   });
   course.git('init');
-  course.git(
-    'add',
-    '--intent-to-add',
-    'packages',
-    'solutions',
-    'exercises',
-    ':!*node_modules*',
-    ':!*/try.ts',
-    ...untracked.map((path) => `:!${path}`),
-  );
-  const listRefused = (command: string): string[] | undefined =>
-    /git add.*?\n(.*)\nexit 2/s
-      .exec(course.run(process.execPath, 'packages/cli/bin/weekend.js', command, 'out'))?.[1]
-      ?.trim()
-      .split(/\s+/);
-  expect(listRefused('kit')).toEqual(untracked);
-  expect(listRefused('site')).toEqual(['docs/book/en/exam.md', ...untracked]);
+  const excluded = ['*node_modules*', '*/try.ts', page, ...untracked].map((path) => `:!${path}`);
+  course.git('add', '--intent-to-add', 'packages', 'solutions', 'exercises', 'docs', ...excluded);
+  expect(listRefused(course, 'book')).toEqual([page, task]);
+  expect(listRefused(course, 'site')).toEqual([page, ...untracked]);
+  expect(listRefused(course, 'kit')).toEqual(untracked);
+  expect(listRefused(course, 'starter')).toEqual(untracked);
+});
+
+test('if Git fails, each output stops with its message', () => {
+  const course = createCourse();
+  course.write({ '.git': 'damaged' });
+  for (const args of Object.values(commands))
+    expect(course.run(process.execPath, ...args)).toMatch(/Git failed.*invalid gitfile format.*exit [12]$/s);
+  expect(globSync('{out,release}/**/*.*', { cwd: course.path })).toEqual([]);
+});
+
+test('without Git, the book and the site refuse a page to which the manual does not link', () => {
+  const course = createCourse();
+  for (const output of ['book', 'site'] as const) expect(listRefused(course, output)).toEqual(['docs/book/en/exam.md']);
 });

@@ -1,7 +1,7 @@
 /** Copies files of the course for students, without the mentor's files. */
 import { cpSync, lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { findHandOut } from './hand-out.ts';
+import type { IsPublic } from '@weekend/workshop/files/public-files';
 
 /** The mentor's guide, their own protocols such as Paxos, installed files, and the editor's settings with the path of their Node.js. */
 const neverCopied = /^exercises\/own$|^[.]vscode\/settings[.]json$|\/(mentor|node_modules|[.][^/]+)$/;
@@ -11,12 +11,12 @@ export class CourseCopy {
   readonly leftOut: string[] = [];
   readonly #root: string;
   readonly #target: string;
-  readonly #isHandOut: (path: string) => boolean;
+  readonly #isPublic: IsPublic;
 
-  constructor(root: string, target: string) {
+  constructor(root: string, target: string, isPublic: IsPublic) {
     this.#root = root;
     this.#target = target;
-    this.#isHandOut = findHandOut(root);
+    this.#isPublic = isPublic;
   }
 
   /** Copies a file or a folder to the same path in the target. `isWanted` receives the paths below it. */
@@ -28,7 +28,7 @@ export class CourseCopy {
         .map((name) => `${top}/${name}`)
         .filter(isWanted))
         this.add(path, isWanted);
-    else if (this.#isHandOut(top)) cpSync(file, join(this.#target, top));
+    else if (this.#isPublic(top)) cpSync(file, join(this.#target, top));
     else this.leftOut.push(top);
   }
 }

@@ -8,7 +8,7 @@ import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/wor
 import { transform } from 'esbuild';
 import { readableReferences } from '../unlock/command.ts';
 import { fieldFile, hideField } from './hide-field.ts';
-import { withImports } from './module-graph.ts';
+import { listSolutionFiles, withImports } from './required-files.ts';
 
 /**
  * The key. It does not need to be secret: it is stored beside the encrypted files, because the student's computer must run
@@ -26,8 +26,7 @@ export async function sealSuites(targetFolder: string): Promise<void> {
 
 /** Encrypts the reference solution and the checkpoints of each stage, and the modules that they import. */
 export async function sealReferences(targetFolder: string): Promise<void> {
-  for (const file of withImports([...stages.map(referenceFile), ...stages.flatMap(checkpointFiles)]))
-    await sealFile(file, join(targetFolder, relative(root, file)));
+  for (const file of listSolutionFiles()) await sealFile(file, join(targetFolder, relative(root, file)));
 }
 
 /** Adds the reference solutions with their comments and checkpoints, which `weekend unlock` opens without a key. */

@@ -10,15 +10,16 @@ import { fileURLToPath } from 'node:url';
 import { t } from '@weekend/messages/t';
 import { root } from '@weekend/system/paths';
 import { pagesOf } from '@weekend/workbench/pages';
+import { findPublicFiles, formatPaths, type IsPublic, requirePublic } from '@weekend/workshop/files/public-files';
 import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks/course';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { CourseCopy } from './copy-folder.ts';
 import { copyPackages } from './copy-packages.ts';
 import { withCourse } from './course-readme.ts';
-import { checkTracked, formatPaths } from './hand-out.ts';
 import { writeManifests } from './manifests.ts';
 import { removeDeadLinks } from './remove-dead-links.ts';
+import { listRequiredFiles } from './required-files.ts';
 import { addReadableReferences, sealReferences, sealSuites } from './seal.ts';
 
 const rootFiles = [
@@ -38,10 +39,14 @@ const rootFiles = [
 const ownFiles = fileURLToPath(new URL('./files/', import.meta.url));
 
 /** Writes the folder. `targetFolder`: an empty folder. `printLine` receives messages about slow steps and about the files that were left out. */
-export async function writeStudentFolder(targetFolder: string, printLine: (line: string) => void): Promise<void> {
-  checkTracked();
+export async function writeStudentFolder(
+  targetFolder: string,
+  printLine: (line: string) => void,
+  isPublic: IsPublic = findPublicFiles(root),
+): Promise<void> {
+  requirePublic(listRequiredFiles(), isPublic);
   const course = await loadCourse();
-  const copy = new CourseCopy(root, targetFolder);
+  const copy = new CourseCopy(root, targetFolder, isPublic);
   for (const path of rootFiles) copy.add(path);
   cpSync(ownFiles, targetFolder, { recursive: true });
   writeCourseFiles(targetFolder, course);

@@ -1,48 +1,46 @@
-/** Decides which files of the course may reach students: those that Git tracks. Any other file can be the mentor's own. */
-import { existsSync, globSync, readFileSync } from 'node:fs';
+/** Decides which files of the course the book, the site, a kit and a starter may contain. Any other file can be the mentor's own. */
+import { existsSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
-import { displayPath, root } from '@weekend/system/paths';
+import { displayPath } from '@weekend/system/paths';
 import { runProgram } from '@weekend/system/programs';
-import { checkpointFiles, referenceFile, stages } from '@weekend/workshop/stages';
-import { withImports } from './module-graph.ts';
+import { stages } from '../stages.ts';
 
-/** Returns a test for the paths of files in `folder`. A course's file never passes, because it can have students' names. */
-export function findHandOut(folder: string): (path: string) => boolean {
-  const tracked = runGit(folder, 'ls-files', '-z')?.split('\0');
-  // A download without Git has no such list. There, the framework passes, and so do the stages and the manual.
-  const paths = new Set(tracked ?? listStagesAndManual(folder));
-  return (path) =>
-    !/(^|\/)course([.][^/]*)?[.]ya?ml$/i.test(path) &&
-    (paths.has(path) || (!tracked && !/^(docs|exercises)\//.test(path)));
-}
+export type IsPublic = (path: string) => boolean;
 
 /**
- * Throws if Git does not track a file that cannot be left out: a part of a stage, a source of the framework, or a match of
- * `morePatterns`. Only the mentor knows whether students may see it.
+ * Returns a test for the paths of files in `folder`: a file is public if Git tracks it. Without Git, all files of a commit that npm
+ * is packing are public. In any other folder, the framework, the stages and the manual are.
  */
-export function checkTracked(morePatterns: readonly string[] = []): void {
-  const isHandOut = findHandOut(root);
-  const patterns = [...listStageFiles(), 'packages/*/src/**/!(*.test).ts', ...morePatterns];
-  const solutions = withImports([...stages.map(referenceFile), ...stages.flatMap(checkpointFiles)]);
-  const paths = [...globSync(patterns, { cwd: root }).map((path) => join(root, path)), ...solutions]
-    .map(displayPath)
-    .filter((path) => !isHandOut(path));
+export function findPublicFiles(folder: string, origin: 'user' | 'npm' = 'user'): IsPublic {
+  const tracked = runGit(folder, 'ls-files', '-z')?.split('\0');
+  // A Mac can store a name in another Unicode form than Git does.
+  const paths = new Set((tracked ?? listStagesAndManual(folder)).map((path) => path.normalize()));
+  return (path) =>
+    // A course's file can have students' names.
+    !/(^|\/)course([.][^/]*)?[.]ya?ml$/i.test(path) &&
+    (paths.has(path.normalize()) || (!tracked && (origin === 'npm' || !/^(docs|exercises)\//.test(path))));
+}
+
+/** Throws if a file that the output cannot leave out is not public. Only the mentor knows whether students may see it. */
+export function requirePublic(files: readonly string[], isPublic: IsPublic): void {
+  const paths = [...new Set(files.map(displayPath))].filter((path) => !isPublic(path));
   if (paths.length > 0) throw new UserError(t('hand-out-untracked', { files: formatPaths(paths.sort()) }));
 }
 
-/** Returns Git's output, or undefined if `folder` is not a repository that Git can read. */
+/** Returns Git's output, or undefined if `folder` has no `.git`. Throws with Git's message if Git fails. */
 export function runGit(folder: string, ...args: string[]): string | undefined {
   if (!existsSync(join(folder, '.git'))) return undefined;
-  const { status, stdout } = runProgram('git', args, { cwd: folder, maxBuffer: Infinity });
-  return status === 0 ? stdout : undefined;
+  const { status, stdout, stderr, error } = runProgram('git', args, { cwd: folder, maxBuffer: Infinity });
+  if (status !== 0) throw new UserError(t('hand-out-git-failed', { why: error?.message ?? stderr.trim() }));
+  return stdout;
 }
 
 export const formatPaths = (paths: readonly string[]): string => paths.map((path) => `\n  ${path}`).join('');
 
 /** Returns the paths in `exercises` that the stages consist of. */
-function listStageFiles(): string[] {
+export function listStageFiles(): string[] {
   const shared = ['.prettierrc', 'console.d.ts', 'editor.d.ts', 'tsconfig.json', 'tsconfig.stage.json'];
   const inEach = ['README.md', 'README.ja.md', 'graded.test.ts', 'package.json', 'tsconfig.json', 'vitest.config.js'];
   const own = stages.flatMap(({ folder, name }) =>
