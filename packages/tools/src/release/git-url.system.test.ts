@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { brotliDecompressSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { createGitRepository } from '../../testing/git-repository.ts';
 import { runReadmeExamples } from '../../testing/readme-examples.ts';
@@ -36,4 +37,14 @@ test('its program writes the folder in which students work, with the committed c
   expect(execFileSync(program, ['my-weekend'], { cwd: project, encoding: 'utf8' })).toContain('your mentor’s course');
   expect(readFileSync(join(project, 'my-weekend/course.yaml'), 'utf8')).toBe('stages: 3\n');
   expect(existsSync(join(project, 'my-weekend/exercises/03-election/election.ts'))).toBe(true);
+});
+
+test('an archive without .git, as npm downloads it from GitHub, keeps its handouts', { timeout: 600_000 }, () => {
+  const archive = join(temp, 'archive');
+  createGitRepository(archive);
+  rmSync(join(archive, '.git'), { recursive: true });
+  writeFileSync(join(archive, 'docs/handout.md'), '# Handout\n');
+  npm(archive, 'pack', '--dry-run', '--silent');
+  const files = JSON.parse(String(brotliDecompressSync(readFileSync(join(archive, 'release/create/folder.json.br')))));
+  expect(files['docs/handout.md']).toBe('# Handout\n');
 });
