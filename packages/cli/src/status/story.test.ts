@@ -1,5 +1,6 @@
 /** Tests that the start screen leads from the first weekend through each ending to Vault. */
 
+import { stripVTControlCharacters } from 'node:util';
 import { findNextStep } from '@weekend/workshop/learner/next-step';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
@@ -28,6 +29,13 @@ function screenAfter(done: readonly Stage[], finished: readonly string[] = []): 
     hasRunVault: finished.includes('vault'),
   });
 }
+
+test.for([
+  [2, /^Raft Weekend\n.*✔ 02 · .*\n\n03 · [^\n]*\n\n.*Step 1: /s],
+  [5, /^Raft Weekend\n.*✔ 05 · .*\n\n05 · [^\n]*\n\nStep \d+: /s],
+] as const)('after %i stages, the progress comes before the task, which has its stage’s name', ([count, expected]) => {
+  expect(stripVTControlCharacters(screenAfter(mainPathStages.slice(0, count)))).toMatch(expected);
+});
 
 test('the first weekend ends with the task that begins the story', () => {
   expect(screenAfter(mainPathStages)).toContain('Start with exercises/09-gossip/README.md');
