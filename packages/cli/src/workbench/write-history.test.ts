@@ -7,11 +7,13 @@ test('only the latest value of a key, read after the kill of a leader, completes
   history.recordLeaderKill('n1');
   history.recordWrite({ index: 3, key: 'city', value: 'Kyoto' });
   history.recordWrite({ index: 4, key: 'city', value: 'Nara' });
-  expect(history.recordRead('city', 'Nara', [])).toBe(false);
+  history.recordRead('city', 'Nara', []);
   history.recordLeaderKill('n2');
   history.recordLeaderKill('n3');
-  expect([history.recordRead('city', 'Kyoto', []), history.recordRead('town', 'Nara', [])]).toEqual([false, false]);
-  expect(history.recordRead('city', 'Nara', [])).toBe(true);
+  history.recordRead('city', 'Kyoto', []);
+  history.recordRead('town', 'Nara', []);
+  expect(history.writes.filter(({ hasSurvived }) => hasSurvived)).toEqual([]);
+  history.recordRead('city', 'Nara', []);
   expect(history.writes.filter(({ hasSurvived }) => hasSurvived)).toMatchObject([{ index: 4, killedLeader: 'n2' }]);
 });
 

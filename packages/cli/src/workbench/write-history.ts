@@ -15,15 +15,14 @@ export class WriteHistory {
     for (const write of this.writes) write.killedLeader ??= node;
   }
 
-  /** Returns whether the value was written before a leader was killed. That completes "put, kill, get". */
-  recordRead(key: string, value: string, nodes: readonly NodeObservation[]): boolean {
+  /** Marks the write if its value is read after a leader was killed. That completes "put, kill, get". */
+  recordRead(key: string, value: string, nodes: readonly NodeObservation[]): void {
     const write = this.writes.findLast((each) => each.key === key);
-    if (!write?.killedLeader || write.value !== value) return false;
+    if (!write?.killedLeader || write.value !== value) return;
     write.hasSurvived = true;
     const { index } = write;
     const leader = findLeader(nodes);
     const holders = nodes.flatMap(({ id, view }) => (view && view.commitIndex >= index ? id : []));
     write.survival ??= leader && { index, leader: leader.id, term: leader.view.term, holders };
-    return true;
   }
 }

@@ -2,6 +2,7 @@
 import { effect, type Signal, signal } from '@preact/signals';
 import type { WriteRequest } from '../../server/editor/types.ts';
 import { getJson } from '../pages/server.ts';
+import { withStorage } from '../preferences.ts';
 import { type FileServer, type TabDraft, TabFiles } from './tab-files.ts';
 
 /** The shortest time between two requests that store a draft. The server syncs each draft to the disk. */
@@ -53,21 +54,13 @@ export async function openFiles(): Promise<void> {
   }
 }
 
-/** Lets unsent drafts survive a reload. */
+/** Lets unsent drafts survive a reload. If the storage is full or forbidden, the browser still asks before it leaves the page. */
 function backUpDrafts(key: string): void {
-  ignoreErrors(() => {
+  withStorage(() => {
     for (const [path, { text, base }] of JSON.parse(sessionStorage.getItem(key) ?? '[]'))
       void thisTab.edit(path, text, base);
   });
-  effect(() => ignoreErrors(() => sessionStorage.setItem(key, JSON.stringify(unsentDrafts()))));
-}
-
-function ignoreErrors(access: () => void): void {
-  try {
-    access();
-  } catch {
-    // The storage is full or forbidden. The browser still asks before it leaves the page.
-  }
+  effect(() => void withStorage(() => sessionStorage.setItem(key, JSON.stringify(unsentDrafts()))));
 }
 
 addEventListener('beforeunload', (event) => {

@@ -50,21 +50,20 @@ export class EventHub {
 
   close(): void {
     clearInterval(this.#heartbeat);
-    for (const reader of this.#readers) {
-      this.#forget(reader);
-      reader.close();
-    }
+    for (const reader of this.#readers) this.#disconnect(reader);
   }
 
   #write(text: string): void {
     const bytes = this.#encoder.encode(text);
     for (const reader of this.#readers) {
       if ((reader.desiredSize ?? 0) >= bytes.length) reader.enqueue(bytes);
-      else {
-        this.#forget(reader);
-        reader.close();
-      }
+      else this.#disconnect(reader);
     }
+  }
+
+  #disconnect(reader: Reader): void {
+    this.#forget(reader);
+    reader.close();
   }
 
   #forget(reader: Reader): void {

@@ -54,11 +54,6 @@ export class ClusterWatch {
     return cluster;
   }
 
-  close(): void {
-    clearInterval(this.#timer);
-    this.#relay.close();
-  }
-
   #withState(node: ClusterView['nodes'][number]) {
     const state = this.#states.get(node.id);
     return state ? { ...node, state } : node;

@@ -3,6 +3,7 @@
  * files. Later versions of the site must keep these keys.
  */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { withStorage } from '../../app/preferences.ts';
 import { addVersion, isWorthKeeping, type Version } from '../../server/editor/versions.ts';
 import { type Entries, withEditTimes } from './edit-times.ts';
 
@@ -38,13 +39,8 @@ export function remove(path: string): void {
 }
 
 /** Returns the earlier versions of a file, newest first. */
-export function readVersions(path: string): Version[] {
-  try {
-    return [...JSON.parse(localStorage.getItem(versionsPrefix + path) ?? '[]')];
-  } catch {
-    return [];
-  }
-}
+export const readVersions = (path: string): Version[] =>
+  withStorage((storage) => [...JSON.parse(storage.getItem(versionsPrefix + path) ?? '[]')]) ?? [];
 
 export function keepVersion(path: string, text: string, points?: number): void {
   const version = { at: Date.now(), text, ...(points !== undefined && { points }) };
@@ -60,22 +56,11 @@ function writeWork(key: string, text: string): boolean {
   });
 }
 
-function tryWrite(key: string, text: string): boolean {
-  try {
-    localStorage.setItem(key, text);
-    return true;
-  } catch {
-    return false;
-  }
-}
+const tryWrite = (key: string, text: string): boolean => withStorage((storage) => storage.setItem(key, text)) !== null;
 
 function readAll(start = prefix): Entries {
-  try {
-    const own = Object.entries(localStorage).filter(([key]) => key.startsWith(start));
-    return Object.fromEntries(own.map(([key, text]) => [key.slice(start.length), text]));
-  } catch {
-    return {};
-  }
+  const own = (withStorage(Object.entries<string>) ?? []).filter(([key]) => key.startsWith(start));
+  return Object.fromEntries(own.map(([key, text]) => [key.slice(start.length), text]));
 }
 
 function refresh(): void {

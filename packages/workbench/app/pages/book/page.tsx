@@ -64,7 +64,7 @@ const Found = () => (
     <p class="quiet" role="status">
       {found.value.length === 0 ? words.value.book.nothing : words.value.book.found(found.value.length)}
     </p>
-    <ul class="found">
+    <ul class="found bare-list">
       {found.value.map(({ id, title, chapter: name, excerpt }) => (
         <li key={id}>
           <a href={`#/book/${id}`}>
@@ -87,7 +87,7 @@ const Chapters = () => (
 );
 
 const ChapterList = () => (
-  <ul class="chapter-list">
+  <ul class="chapter-list bare-list">
     {book.value?.chapters.map(({ id, title, sections }) => (
       <li key={id}>
         <a href={`#/book/${id}`} aria-current={chapter.value?.id === id ? 'page' : undefined}>

@@ -22,11 +22,11 @@ export const Network = () => {
       <p class={isCut ? 'cut-words' : 'quiet'}>{isCut ? w.cut(sides) : w.whole}</p>
       {now.cuttable ? (
         <>
-          <fieldset class="chips">
+          <fieldset class="choice segments">
             <legend>{w.otherSide}</legend>
             {ids.map((id) => (
-              <label key={id} class="on-side">
-                <input type="checkbox" checked={chosen.includes(id)} onChange={() => toggle(id)} />
+              <label key={id} class="segment on-side">
+                <input type="checkbox" class="overlay" checked={chosen.includes(id)} onChange={() => toggle(id)} />
                 <span>{id}</span>
               </label>
             ))}

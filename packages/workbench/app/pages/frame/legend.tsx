@@ -37,7 +37,7 @@ export const Legend: FunctionComponent = () => {
   return (
     <div class="legend">
       <p>{w.colours}</p>
-      <ul>
+      <ul class="bare-list">
         {listSymbols(w).map(([symbol, meaning]) => (
           <li key={meaning}>
             <span aria-hidden="true">{symbol}</span>

@@ -47,7 +47,7 @@ export const Hints = ({ stage, milestone, title, first, children }: HintsProps) 
   return (
     <div class="hints">
       {now && (
-        <ol aria-label={w.hintsFor(title)} lang={now.language}>
+        <ol class="bare-list" aria-label={w.hintsFor(title)} lang={now.language}>
           {now.hints.map((text, i) => (
             <li key={text} class="hint">
               <strong>{w.hint(i + 1)}</strong> <InlineCode text={text} />

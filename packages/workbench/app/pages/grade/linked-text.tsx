@@ -13,7 +13,7 @@ export const LinkedText: FunctionComponent<{ text: string }> = ({ text }) => (
         position.value = { file, line: Number(line), column: Number(column) };
       };
       return (
-        <button key={i} type="button" class="position" onClick={show}>
+        <button key={i} type="button" class="link position" onClick={show}>
           {part}
         </button>
       );

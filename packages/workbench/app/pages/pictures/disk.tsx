@@ -6,7 +6,7 @@ import { words } from '../../messages/words.ts';
 export const Disk: FunctionComponent<{ moments: readonly DiskMoment[] }> = ({ moments }) => {
   const w = words.value.pictures.disk;
   return (
-    <ol class="moments">
+    <ol class="moments bare-list">
       {moments.map(({ event, records, result }, moment) => (
         <li key={moment}>
           <strong>{w.events[event](records.length)}</strong>

@@ -108,7 +108,7 @@ const Records: FunctionComponent<{ rows: readonly { side: Side | undefined; text
     <p class="quiet">
       <span>{words.value.pictures.caller}</span> <span>{words.value.pictures.store}</span>
     </p>
-    <ol>
+    <ol class="bare-list">
       {rows.map(({ side, text }, i) => (
         <li key={i} class={side}>
           <InlineCode text={text} />

@@ -1,6 +1,6 @@
 /** Keeps the run, the selected node and the speed of this tab, for a reload and for the link in the top bar. */
 import { withStorage } from '../../preferences.ts';
-import { isSameLineup, ownLineup, scene, selected, setup, speed } from './model.ts';
+import { ownLineup, runsOnly, scene, selected, speed } from './model.ts';
 
 const key = 'weekend-playground';
 
@@ -23,7 +23,7 @@ export function saveVisit(): void {
   if (!scene.value) return;
   const run = new URLSearchParams(scene.value.query);
   // Without `who`, the run also uses the stages that the student begins before they return.
-  if (setup.value.lineups.every((lineup) => isSameLineup(lineup, ownLineup('kv-store')))) run.delete('who');
+  if (runsOnly(ownLineup('kv-store'))) run.delete('who');
   const visit: Visit = { run: String(run), node: selected.value, speed: speed.value };
   withStorage(() => sessionStorage.setItem(key, JSON.stringify(visit)));
 }

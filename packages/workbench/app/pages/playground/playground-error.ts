@@ -1,5 +1,5 @@
 /** The reasons why a run cannot be shown. */
-import type { Code } from './api.ts';
+import type { CodeVersions } from '../../../server/code/code-versions.ts';
 import type { Answer, NotLoadedWhy, Upcoming } from './worker/messages.ts';
 import type { WorkerTimeout } from './worker/worker-host.ts';
 
@@ -26,7 +26,7 @@ export function timeoutError({ index, what, loading }: WorkerTimeout): Playgroun
 
 export function toPlaygroundError(
   answer: Extract<Answer, { kind: 'not-loaded' | 'internal-error' }>,
-  code: Code | undefined,
+  code: CodeVersions | undefined,
 ): PlaygroundError {
   if (answer.kind === 'internal-error') return answer;
   const [who = '', stage = ''] = answer.key.split(' ');

@@ -3,12 +3,15 @@ import type { NodeView } from '../../../../run/index.ts';
 import { shortcutKey } from '../../../shortcut-key.ts';
 import { act, scene, select } from '../model.ts';
 
+export const toggleCrash = ({ address, condition }: NodeView): void =>
+  void act({ kind: condition === 'down' ? 'restart' : 'crash', node: address });
+export const togglePause = ({ address, condition }: NodeView): void =>
+  void act({ kind: condition === 'paused' ? 'resume' : 'pause', node: address });
+export const fireElection = ({ address }: NodeView): void =>
+  void act({ kind: 'fire', node: address, timer: 'election' });
+
 /** The keys for the selected node. The help dialog lists them. */
-export const nodeKeys: Record<string, (node: NodeView) => void> = {
-  k: ({ address, condition }) => void act({ kind: condition === 'down' ? 'restart' : 'crash', node: address }),
-  p: ({ address, condition }) => void act({ kind: condition === 'paused' ? 'resume' : 'pause', node: address }),
-  e: ({ address }) => void act({ kind: 'fire', node: address, timer: 'election' }),
-};
+export const nodeKeys: Record<string, (node: NodeView) => void> = { k: toggleCrash, p: togglePause, e: fireElection };
 
 /** Handles the keys of a node: arrow keys select the next node, letters run an action. */
 export function nodeMenu(event: KeyboardEvent, place: number, count: number): void {

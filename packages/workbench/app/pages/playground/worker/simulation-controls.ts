@@ -25,14 +25,11 @@ export interface SimulationHost {
 
 /** Thrown if the module of a stage cannot be loaded. */
 class NotLoaded extends Error {
-  readonly key: string;
-
-  readonly why: NotLoadedWhy;
+  readonly answer: Answer;
 
   constructor(key: string, why: NotLoadedWhy) {
     super(why.kind);
-    this.key = key;
-    this.why = why;
+    this.answer = { kind: 'not-loaded', key, why };
   }
 }
 
@@ -51,7 +48,7 @@ export class SimulationControls {
     try {
       return await this.#obey(command);
     } catch (error) {
-      if (error instanceof NotLoaded) return { kind: 'not-loaded', key: error.key, why: error.why };
+      if (error instanceof NotLoaded) return error.answer;
       throw error;
     }
   }

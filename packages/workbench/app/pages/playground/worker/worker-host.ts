@@ -69,21 +69,10 @@ export class WorkerHost {
   #hear(message: FromWorker): void {
     this.#awake = true;
     this.#sign();
-    switch (message.kind) {
-      case 'alive':
-        break;
-      case 'about':
-        this.#about = message;
-        break;
-      case 'answer': {
-        const resolve = this.#asked.get(message.to);
-        this.#asked.delete(message.to);
-        resolve?.(message.answer);
-        break;
-      }
-      default:
-        message satisfies never;
-    }
+    if (message.kind === 'about') this.#about = message;
+    if (message.kind !== 'answer') return;
+    this.#asked.get(message.to)?.(message.answer);
+    this.#asked.delete(message.to);
   }
 
   #sign(): void {
