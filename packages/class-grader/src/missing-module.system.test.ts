@@ -29,8 +29,10 @@ test('a missing module leaves the mark open until an override settles it, and a 
   const { stdout, points } = await gradedClass(result('../class'), '--no-docker', '--course', course);
   expect(points()).toMatchObject({ absent: 0, flattened: 0, indirect: 0, types: 10, typo: 0 });
   expect(listActions(JSON.parse(stdout)).map(({ kind, name, why }) => `${kind} ${name}: ${why}`)).toEqual([
-    expect.stringMatching(/^blank absent: .*"\.\/lib\/logs.ts".*contains election.ts\. Restore/),
-    expect.stringMatching(/^blank flattened: .*"\.\/lib\/logs.ts".*contains election.ts, logs.ts\. Restore/),
+    expect.stringMatching(/^blank absent: .*"\.\/lib\/logs.ts".*contains election.ts\. Decide with an override/),
+    expect.stringMatching(
+      /^blank flattened: .*"\.\/lib\/logs.ts".*contains election.ts, logs.ts\. Decide with an override/,
+    ),
     expect.stringMatching(/^blank indirect: .*logs.ts imports "\.\/terms.ts"/),
     expect.stringMatching(/^check typo: .*"\.\/logs"/),
   ]);

@@ -5,7 +5,6 @@ import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { parse } from 'csv-parse/sync';
 import type { MarkingOptions } from '../src/marking/plan.ts';
 import type { ClassReport, CountedReport } from '../src/report/document.ts';
-import type { FeedbackPage } from '../src/report/feedback-zip.ts';
 import { markFolder } from './mark-folder.ts';
 
 interface SmallClass {
@@ -23,7 +22,7 @@ interface SmallClass {
   ): Promise<{
     report: ClassReport;
     counted: CountedReport;
-    feedback: readonly FeedbackPage[];
+    feedback: Uint8Array | undefined;
     text: string;
     grades?: string[];
     grade: string | undefined;

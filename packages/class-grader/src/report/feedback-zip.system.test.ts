@@ -2,7 +2,6 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { createSmallClass, solution } from '../../testing/small-class.ts';
-import { zipFeedback } from './feedback-zip.ts';
 
 const head = 'Identifier,Full name,Group,Grade,Maximum grade,Last modified (submission),Last modified (grade)';
 const person = (id: number, name: string, group = '', grade = ''): string =>
@@ -12,11 +11,10 @@ const person = (id: number, name: string, group = '', grade = ''): string =>
 async function readPages(files: Record<string, string>, people: string[], rules = '') {
   const { write, run } = createSmallClass();
   for (const [path, text] of Object.entries(files)) write(`class/${path}`, text);
-  const { feedback, counted } = await run({
+  const { feedback: archive } = await run({
     course: write('course.yaml', `stages: 3\n${rules}`),
     ...(people.length > 0 && { roster: write('roster.csv', [head, ...people].join('\n')) }),
   });
-  const archive = zipFeedback(feedback, counted.stages);
   return (
     archive && Object.fromEntries(Object.entries(unzipSync(archive)).map(([path, data]) => [path, strFromU8(data)]))
   );
