@@ -4,6 +4,9 @@ import type { Language } from '@weekend/protocol/language';
 
 export { type Language, languages } from '@weekend/protocol/language';
 
+// The restrictions for a student's code remove the global.
+const { process } = globalThis;
+
 export const language = (env: NodeJS.ProcessEnv = process.env): Language => requestedLanguage(env) ?? 'en';
 
 /** Returns the language that the environment selects, or undefined if none is set, for example on Windows. */

@@ -1,8 +1,7 @@
 /** Says in one sentence whose code runs. All commands and pages that run a lineup use this sentence. */
 import { t } from '@weekend/messages/t';
-import { displayPath } from '@weekend/system/paths';
 import { wrapText } from '@weekend/system/terminal/text';
-import { findOrigin } from './hand-in/copies.ts';
+import { displaySource } from './hand-in/copies.ts';
 import { type ExplainedLineup, howMuchIsWritten, type Reason } from './lineup.ts';
 import { referenceFile, type Stage, stages, stubFile } from './stages.ts';
 
@@ -15,7 +14,7 @@ export function describeLineup({ lineup, reasons }: ExplainedLineup, nodes?: str
   function sourceOf(stage: Stage): string {
     const file = String(lineup[stage.name]);
     if (isOwn(stage)) return t('lineup-yours');
-    return file === referenceFile(stage) ? t('whose-reference') : (findOrigin(file) ?? displayPath(file));
+    return file === referenceFile(stage) ? t('whose-reference') : displaySource(file);
   }
 
   /** Only a stage that the student is writing now is "not finished". The reason of an existing cluster can be outdated. */

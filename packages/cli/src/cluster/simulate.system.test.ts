@@ -1,10 +1,8 @@
 /** Tests `weekend cluster simulate` with correct, wrong and broken files. */
 
 import { spawnSync } from 'node:child_process';
-import { readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { root } from '@weekend/system/paths';
-import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { referenceText, trustedFile } from '@weekend/workshop/testing/submissions';
 import { expect, test, vi } from 'vitest';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -17,12 +15,8 @@ const simulate = (...args: string[]) =>
   });
 
 function lineupWithElection(change: (reference: string) => string): string {
-  const folder = temporaryFolder();
-  writeFileSync(
-    join(folder, 'election.ts'),
-    change(readFileSync(join(root, 'solutions/03-election/election.ts'), 'utf8')),
-  );
-  return `reference,election=${join(folder, 'election.ts')},kv-store=solutions/05-kv-store/variants/no-lease.ts`;
+  const file = trustedFile(change(referenceText), 'election.ts');
+  return `reference,election=${file},kv-store=solutions/05-kv-store/variants/no-lease.ts`;
 }
 
 test('the references pass', () => {

@@ -120,7 +120,7 @@ test.for([
   ['replay --seed 1', "引数 'stage' が必要です。"],
   ['status extra', "'status' の引数が多すぎます。0 個のところに 1 個あります：extra。"],
   ['cluster', 'コマンドが足りません。'],
-  ['grade election --submission /nowhere.ts', 'grade を実行できません：/nowhere.ts は存在しません。.ts'],
+  ['grade election --submission /nowhere.ts', 'grade を実行できません：/nowhere.ts は存在しません。'],
   ['grade election --lineup election', '--lineup の "election" はステージとファイルの指定ではありません。'],
   ['cluster scenario leader-don', '（もしかして "leader-down" ですか）。steady, '],
   ['workbench --port 70000', 'workbench を開けません：--port が 70000 です。'],

@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { split } from '@weekend/secret-sharing/field';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
-import { submission } from '@weekend/workshop/testing/submissions';
+import { trustedFile } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -156,7 +156,7 @@ test('a changed byte never gives a wrong secret without a message, in any order 
 });
 
 test('combine prints nothing if the student’s function returns other bytes', async () => {
-  const file = submission('export const secretSharing = { combine: () => [7, 9] };');
+  const file = trustedFile('export const secretSharing = { combine: () => [7, 9] };', 'secret-sharing.ts');
   await expect(combineShareFiles(shareFiles(), { lineup: `secret-sharing=${file}` })).rejects.toThrow(
     /your `combine` failed/,
   );

@@ -76,12 +76,12 @@ async function listWorkingFolders(project: string): Promise<string[]> {
 
 /** Records the new folder in a compose file. A copy also gets its own project and its own image. */
 function moveFile(file: GeneratedFile & { path: string }, folder: string, ownProject: string | undefined): void {
-  const hasGeneratedImage = /^raft-weekend-[0-9a-f]{8}$/.test(file.image ?? '');
+  const ownImage = file.image?.replace(/^raft-weekend-[0-9a-f]{8}(?=:|$)/, image);
   // The comments of 0.22.0 would name the original's project.
   const document = parseDocument(tryRead(file.path).replaceAll(/^# (Project|Folder): .*\r?\n/gm, ''));
   visit(document, {
     Scalar(_, scalar) {
-      if (ownProject && hasGeneratedImage && scalar.value === file.image) scalar.value = image;
+      if (ownProject && ownImage && scalar.value === file.image) scalar.value = ownImage;
     },
   });
   document.setIn([settingsKey, 'project'], ownProject ?? file.project);

@@ -1,9 +1,10 @@
-/** Lists the files for the image according to .dockerignore. `docker build` includes the same files. */
+/** Lists the files for the image according to .dockerignore. `docker build` puts the same files into the image. */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, matchesGlob, relative, sep } from 'node:path';
 import type { Item } from '@weekend/system/docker/archive';
 import { root } from '@weekend/system/paths';
+import { copiesFolder, oldCopiesFolder } from '@weekend/workshop/hand-in/copies';
 import { dockerfile } from '../container.ts';
 
 export interface Ignore {
@@ -26,9 +27,12 @@ export function readIgnore(text: string): Ignore {
   return { included: included.map((line) => line.slice(1)), excluded };
 }
 
-export function contextItems(): Item[] {
+/** `copies`: the folders of the hand-ins that the nodes run. The copies of all other hand-ins are left out. */
+export function contextItems(copies: readonly string[] = []): Item[] {
   const { included, excluded } = readIgnore(readFileSync(join(root, '.dockerignore'), 'utf8'));
-  const files = included.flatMap((path) => filesBelow(path, excluded));
+  const files = [...included, ...copies].flatMap((path) =>
+    filesBelow(path, [...excluded, copiesFolder, oldCopiesFolder]),
+  );
   return [...new Set([dockerfile, ...files])].map((name) => ({ kind: 'file', name, from: join(root, name) }));
 }
 
@@ -42,9 +46,9 @@ export function isInImage(file: string): boolean {
 }
 
 /** Returns a hash that changes with each file of the image. */
-export function hashContext(): string {
+export function hashContext(copies: readonly string[]): string {
   const hash = createHash('sha256');
-  for (const { name } of contextItems()) hash.update(`${name}\0`).update(readFileSync(join(root, name)));
+  for (const { name } of contextItems(copies)) hash.update(`${name}\0`).update(readFileSync(join(root, name)));
   return hash.digest('hex');
 }
 

@@ -17,6 +17,8 @@ export interface Contents {
   entries: readonly Entry[];
   /** One sentence for each archive that could not be opened. */
   problems: readonly string[];
+  /** The error behind each problem. */
+  errors: readonly unknown[];
   /** The last attempt with such an archive, or 0. */
   unreadAttempt: number;
 }
@@ -28,6 +30,7 @@ export const maxDepth = 3;
 export async function openArchives(files: readonly Entry[]): Promise<Contents> {
   let entries: Entry[] = [];
   const problems: string[] = [];
+  const errors: unknown[] = [];
   let [bytes, unreadAttempt] = [0, 0];
   const add = async (listed: readonly Entry[], depth: number): Promise<void> => {
     const archives = new Set(ownFiles(listed).filter(({ kind, path }) => kind === 'file' && isArchiveName(path)));
@@ -40,13 +43,14 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
         await add(await openArchive(archive, depth, bytes), depth + 1);
       } catch (error) {
         problems.push(t('hand-in-archive', { file: shorten(archive.path), why: reasonOf(error) }));
+        errors.push(error);
         unreadAttempt = Math.max(unreadAttempt, archive.attempt ?? 0);
       }
     }
   };
   await add(files, 0);
   if (entries.filter(({ path }) => isCodeName(path)).length > maxSourceFiles) throw tooManyFiles(maxSourceFiles);
-  return { entries, problems, unreadAttempt };
+  return { entries, problems, errors, unreadAttempt };
 }
 
 /** Lists an archive. `bytes`: the size of all archives in memory so far. */

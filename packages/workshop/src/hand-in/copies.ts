@@ -2,41 +2,56 @@
 import { createHash } from 'node:crypto';
 import { dirname, join, resolve } from 'node:path';
 import { readTextIfExists, writeFileAtomic } from '@weekend/system/files/atomic-file';
-import { root } from '@weekend/system/paths';
+import { displayPath, root } from '@weekend/system/paths';
 import type { Stage } from '../stages.ts';
-import type { StageFile } from './stage-files.ts';
 
-/** Where the code will run. */
-export type Destination = 'computer' | 'image';
+/** The folder of all copies, as a path from the root of the repository. */
+export const copiesFolder: string = '.weekend/hand-ins';
 
-/** The Docker image contains `exercises`, but not `.weekend`. */
-const folders: Readonly<Record<Destination, string>> = {
-  computer: join(root, '.weekend', 'hand-ins'),
-  image: join(root, 'exercises', '.hand-ins'),
-};
+/** Up to release 0.22.0, the copies for Docker were here. Clusters and compose files of that time still name them. */
+export const oldCopiesFolder: string = 'exercises/.hand-ins';
 
+/** Contains the path of the hand-in. `.dockerignore` keeps it out of images. */
 const originName: string = 'origin.txt';
 
-/** Copies the files of a stage from the hand-in `origin`, and returns the path of the stage's own file. Equal files get the same path. */
-export function saveCopy(
-  origin: string,
-  stage: Stage,
-  files: readonly Pick<StageFile, 'path' | 'text'>[],
-  destination: Destination,
-): string {
-  const source = findOrigin(resolve(origin)) ?? resolve(origin);
-  const contents = JSON.stringify([source, files.map(({ path, text }) => [path, text])]);
-  const hash = createHash('sha256').update(contents).digest('hex').slice(0, 12);
-  const folder = join(folders[destination], hash);
+export interface StageCopy {
+  /** The path of the hand-in. */
+  origin: string;
+  stage: Stage;
+  files: readonly { path: string; text: string }[];
+}
 
-  writeFileAtomic(join(folders[destination], '.gitignore'), '*\n');
-  writeFileAtomic(join(folder, originName), source);
-  for (const { path, text } of files) writeFileAtomic(join(folder, stage.folder, path), text);
-  return join(folder, stage.folder, `${stage.name}.ts`);
+/** Copies these stages into one folder, and returns the path of each stage's own file. Equal files get the same path. */
+export function saveCopies(copies: readonly StageCopy[]): string[] {
+  const sourceOf = (origin: string): string => findOrigin(resolve(origin)) ?? resolve(origin);
+  const contents = copies.flatMap(({ origin, files }) => [
+    sourceOf(origin),
+    files.map(({ path, text }) => [path, text]),
+  ]);
+  const hash = createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 12);
+
+  return copies.map(({ origin, stage, files }) => {
+    const folder = join(root, copiesFolder, hash, stage.folder);
+    writeFileAtomic(join(folder, originName), sourceOf(origin));
+    for (const { path, text } of files) writeFileAtomic(join(folder, path), text);
+    return join(folder, `${stage.name}.ts`);
+  });
+}
+
+/** Returns the folder of the copy to which a stage's own file belongs, as a path from the root of the repository. */
+export function findCopyFolder(file: string): string | undefined {
+  const folder = displayPath(dirname(dirname(resolve(root, file))));
+  return [copiesFolder, oldCopiesFolder].includes(dirname(folder)) ? folder : undefined;
 }
 
 /** Returns the hand-in from which a stage's own file was copied, or `undefined` if the file is no copy. */
 export function findOrigin(file: string): string | undefined {
-  const folder = dirname(dirname(file));
-  return Object.values(folders).includes(dirname(folder)) ? readTextIfExists(join(folder, originName)) : undefined;
+  const folder = findCopyFolder(file);
+  // An old copy has only one stage, and its origin is beside the stage's folder.
+  return (
+    folder && (readTextIfExists(join(dirname(file), originName)) ?? readTextIfExists(join(root, folder, originName)))
+  );
 }
+
+/** Returns the path that messages show for a stage's own file. For a copy, it is the path of the hand-in. */
+export const displaySource = (file: string): string => findOrigin(file) ?? displayPath(file);

@@ -1,0 +1,121 @@
+/** Tests `--submission` of a cluster and of the generator, without Docker. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { writeZip } from '@weekend/class-grader/write-zip';
+import { parseYaml } from '@weekend/cluster/compose/document';
+import { root } from '@weekend/system/paths';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { copyRepository } from '@weekend/workshop/testing/repository-copy';
+import { expect, test } from 'vitest';
+import { startWorkspace } from '../../testing/cluster-workspace.ts';
+
+const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
+
+/** Returns a ZIP file in which stages 03 and 04 are written, and 05 is a stub. `rules`: a module of stage 03. */
+function zip(student: string, rules = `console.log('Rules by ${student}');`): string {
+  const files = {
+    '03-election/election.ts': `import './rules.ts';\n${read(root, 'solutions/03-election/main-path.ts')}`,
+    '03-election/rules.ts': rules,
+    '04-log-replication/log-replication.ts': read(root, 'solutions/04-log-replication/main-path.ts'),
+    '05-kv-store/kv-store.ts': read(root, 'packages/workshop/stubs/kv-store.ts.txt'),
+  };
+  const archive = join(temporaryFolder(), `García,${student}.zip`);
+  writeFileSync(archive, writeZip(Object.entries(files).map(([name, data]) => ({ name, data }))));
+  return archive;
+}
+
+test('a cluster runs the written stages, names the hand-in, and says how to make room for the next one', async () => {
+  const { basePort, cluster } = await startWorkspace();
+  const up = (archive: string) =>
+    cluster('up', '1', '--runtime=process', `--base-port=${basePort}`, '--submission', archive);
+  const ada = zip('Ada');
+  const { code, stdout, stderr } = await up(ada);
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(`election ${ada} log-replication ${ada} kv-store solutions/`);
+  expect([code, stdout + stderr]).toEqual([0, expect.not.stringContaining('hand-ins')]);
+  expect((await cluster('logs', 'n1')).stdout).toContain('Rules by Ada');
+
+  expect(await up(zip('Ben'))).toMatchObject({ code: 2, stderr: expect.stringContaining('cluster down') });
+  await cluster('stop');
+  expect(await up(zip('Ben'))).toMatchObject({ code: 2, stderr: expect.stringContaining('cluster down') });
+});
+
+test('a stage that cannot run is named, with the --lineup that replaces it', async () => {
+  const { basePort, cluster } = await startWorkspace();
+  const archive = zip('Ada', "throw new Error('my mistake');");
+  const up = ['up', '1', '--runtime=process', `--base-port=${basePort}`, '--submission', archive];
+  const { stdout, stderr } = await cluster(...up);
+  expect(stdout + stderr).toMatch(/rules.ts:1.*election of \S+Ada.zip.*--lineup election=reference/s);
+  await cluster('down');
+  expect(await cluster(...up, '--lineup', 'election=reference')).toMatchObject({ code: 0 });
+});
+
+function createGenerator() {
+  const cwd = copyRepository();
+  for (const file of ['generate-compose.ts', '.dockerignore']) cpSync(join(root, file), join(cwd, file));
+  const generate = (...args: string[]) =>
+    spawnSync(process.execPath, ['generate-compose.ts', '3', '--force', '-o', 'out.yml', ...args], {
+      cwd,
+      encoding: 'utf8',
+    });
+  const readNode = () => (parseYaml(read(cwd, 'out.yml')).contents as { services: { node1: Node } }).services.node1;
+  return { cwd, generate, readNode };
+}
+
+interface Node {
+  image: string;
+  build: { args: { HAND_IN: string } };
+  environment: { WEEKEND_STAGES: string };
+}
+
+const limits = { cap_drop: ['ALL'], deploy: { resources: { limits: { memory: `${2 ** 30}`, pids: 128 } } } };
+
+test('each build gets only its own hand-in, without the path of the ZIP file', () => {
+  const { cwd, generate, readNode } = createGenerator();
+  generate('--submission', zip('Ada'));
+  const ada = readNode();
+  const archive = zip('Ben');
+  const { stdout } = generate('--submission', archive);
+  expect(stdout.replaceAll('\n', '')).toContain(archive);
+  expect(stdout).not.toMatch(/hand-ins|Ada/);
+  const ben = readNode();
+  expect(ben).toMatchObject(limits);
+  expect(ben.image).not.toBe(ada.image);
+  const copy = ben.build.args.HAND_IN;
+  expect(ben.environment.WEEKEND_STAGES).toContain(`/app/${copy}/04-log-replication/log-replication.ts`);
+  expect(read(cwd, copy, '03-election/rules.ts')).toContain('Rules by Ben');
+
+  const old = ['mine', 'other'].map((name) => `exercises/.hand-ins/${name}`);
+  for (const file of old.flatMap((each) => [`${each}/origin.txt`, `${each}/03-election/election.ts`])) {
+    mkdirSync(dirname(join(cwd, file)), { recursive: true });
+    writeFileSync(join(cwd, file), '');
+  }
+  const listCopies = (...copies: string[]): string[] => {
+    const script = `const { contextItems } = await import('@weekend/cluster/docker/context');
+      for (const { name } of contextItems(${JSON.stringify(copies)})) console.log(name);`;
+    const names = execFileSync(process.execPath, ['--input-type=module', '-e', script], { cwd, encoding: 'utf8' });
+    return names.split('\n').filter((name) => name.includes('hand-ins/'));
+  };
+  const files = ['03-election/election.ts', '03-election/rules.ts', '04-log-replication/log-replication.ts'];
+  expect(listCopies(copy)).toEqual(files.map((file) => `${copy}/${file}`));
+  expect(listCopies('exercises/.hand-ins/mine')).toEqual(['exercises/.hand-ins/mine/03-election/election.ts']);
+  expect(listCopies()).toEqual([]);
+  expect(generate()).toMatchObject({ status: 2, stderr: expect.stringContaining('exercises/.hand-ins contains') });
+});
+
+test('a stack has the limits too, and its build command names the hand-in', () => {
+  const { cwd, generate, readNode } = createGenerator();
+  generate('--swarm', `--lineup=election=${zip('Ada')}`);
+  expect(readNode()).toMatchObject(limits);
+  const [, image, copy = ''] = /docker build -t (\S+) --build-arg HAND_IN=(\S+)/.exec(read(cwd, 'out.yml')) ?? [];
+  expect(readNode().image).toContain(image);
+  expect(read(cwd, copy, '03-election/rules.ts')).toContain('Rules by Ada');
+});
+
+test('the user’s own files get no limits, and the advice to keep a hand-in names the ZIP file', () => {
+  const { generate, readNode } = createGenerator();
+  generate('--submission', zip('Ada'));
+  expect(generate().stdout).toMatch(/--lineup .election=\S+Ada.zip,log-replication=\S+Ada.zip/);
+  generate('--lineup=election=mine');
+  expect(readNode()).not.toHaveProperty('cap_drop');
+});
