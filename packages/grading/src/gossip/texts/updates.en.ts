@@ -11,6 +11,8 @@ import {
   whyItWins,
 } from './values.ts';
 
+type LateMessage = Values<'node' | 'from' | 'kind' | 'before' | 'after'>;
+
 const lists = (member: string, entry: string): string =>
   entry === 'unknown' ? `has no entry for ${member}` : `lists ${member} as ${entry}`;
 
@@ -62,6 +64,11 @@ export const updateMistakes = {
     found: `An update said that ${accused} is dead. Now ${node} lists another member, ${member}, as ${status}.`,
     expected: `${member} stays alive, because the update is only about ${accused}.`,
     hint: 'Do you change only the entry of `update.member`?',
+  }),
+  'changed-without-update': ({ node, from, kind, before, after }: LateMessage) => ({
+    found: `${node} listed n2 as ${before}. Then it received a late \`${kind}\` without updates from ${from}. Now ${node} ${lists('n2', after)}.`,
+    expected: `${node} still lists n2 as ${before}, because the message can be older than this entry. Only a newer update may change the entry.`,
+    hint: 'Which line changes the entry of n2 when this message arrives? Does it skip a member that is `dead` or has `left`?',
   }),
 
   'not-refuted': (values: Statement & Values<'node' | 'kind', 'accused'>) => ({
