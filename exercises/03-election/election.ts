@@ -9,34 +9,35 @@ import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type St
 
 export const election: Election = {
   /**
-   * §5.1. A message with a newer term arrived. Which role does this node have now, and which data must
-   * it save?
+   * Step 1. §5.1. A message with a newer term arrived. Which role does this node have now, and which
+   * data must it save?
    */
   onNewerTerm(state, term, world) {
     notWritten('onNewerTerm – update the role and the saved data of this node for the newer term');
   },
 
   /**
-   * §5.2, Figure 2 "Candidates". The election timer fired, because this node received no heartbeat for
-   * too long.
+   * Step 2. §5.2, Figure 2 "Candidates". The election timer fired, because this node received no
+   * heartbeat for too long.
    */
   onElectionTimeout(state, world) {
     notWritten('onElectionTimeout – start an election');
   },
 
   /**
-   * Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it or refuse it.
+   * Steps 3 and 4. Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it
+   * or refuse it.
    */
   onRequestVote(state, from, message, world) {
     notWritten('onRequestVote – decide whether the candidate gets the vote of this node, and reply');
   },
 
-  /** §5.2. A reply to a RequestVote arrived. It can be late, or a repetition. */
+  /** Step 5. §5.2. A reply to a RequestVote arrived. It can be late, or a repetition. */
   onRequestVoteReply(state, from, message, world) {
     notWritten('onRequestVoteReply – count the votes, and become the leader with a majority');
   },
 
-  /** §5.2. An AppendEntries message of `term` arrived. Its sender may be an outdated leader. */
+  /** Step 6. §5.2. An AppendEntries message of `term` arrived. Its sender may be an outdated leader. */
   onLeaderHeard(state, leader, term, world) {
     notWritten('onLeaderHeard – follow the leader that sent the message, unless it is outdated');
   },

@@ -10,8 +10,8 @@ import { type Answer, type KeyValue, type Raft, type State, sorted } from '@week
 
 export const kvStore: KeyValue = {
   /**
-   * §8. A client sent a read or a write. This node can have any role. On a leader, `propose` appends a
-   * command to the log.
+   * Steps 1, 2 and 4. §8. A client sent a read or a write. This node can have any role. On a leader,
+   * `propose` appends a command to the log.
    */
   onRequest(state, from, request, world, propose) {
     const { id, ask } = request;
@@ -30,7 +30,7 @@ export const kvStore: KeyValue = {
     // Step 2: remember the client.
   },
 
-  /** §5.3, §8. The entry at `index` is committed. Called in log order. */
+  /** Steps 1 to 4. §5.3, §8. The entry at `index` is committed. Called in log order. */
   apply(state, entry, index, world) {
     if (entry.command.kind === 'no-op') {
       // Step 4: reply to the read.
@@ -48,31 +48,31 @@ export const kvStore: KeyValue = {
     // Step 3: remember the write.
   },
 
-  /** §8. This node won an election. */
+  /** Step 4. §8. This node won an election. */
   onElected(state, world, propose) {
     // Main path.
     notWritten('onElected – commit the entries of earlier leaders');
   },
 
-  /** This node is no longer the leader. Which clients still wait for a reply? */
+  /** Step 5. This node is no longer the leader. Which clients still wait for a reply? */
   onDeposed(state, world) {
     // Main path.
     notWritten('onDeposed – reply to the clients that still wait');
   },
 
-  /** §8. The node `from` considers itself the leader, and asks this node for a confirmation. */
+  /** Step 11. §8. The node `from` considers itself the leader, and asks this node for a confirmation. */
   onConfirmLeader(state, from, message, world) {
     // Going further: you can skip this function.
     notWritten('onConfirmLeader – reply to a leader that asks for a confirmation');
   },
 
-  /** §8. A reply to a ConfirmLeader arrived. It can be late, or a repetition. */
+  /** Step 11. §8. A reply to a ConfirmLeader arrived. It can be late, or a repetition. */
   onConfirmLeaderReply(state, from, message, world) {
     // Going further: you can skip this function.
     notWritten('onConfirmLeaderReply – count the confirmations, and reply to the waiting reads');
   },
 
-  /** The timer `confirm` fired. Only this stage uses it. */
+  /** Step 11. The timer `confirm` fired. Only this stage uses it. */
   onConfirmTimeout(state, world) {
     // Going further: you can skip this function.
     notWritten('onConfirmTimeout – ask the other nodes whether this node is still the leader');

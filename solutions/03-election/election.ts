@@ -15,7 +15,7 @@ import {
 } from '@weekend/raft';
 
 export const election: Election = {
-  /** §5.1. A message with a newer term arrived. Which role does this node have now, and which data must it save? */
+  /** Step 1. §5.1. A message with a newer term arrived. Which role does this node have now, and which data must it save? */
   onNewerTerm(state, term, world) {
     // stub: update the role and the saved data of this node for the newer term
     const wasLeader = state.role.kind === 'leader';
@@ -27,7 +27,7 @@ export const election: Election = {
     if (wasLeader) restartElectionTimer(world);
   },
 
-  /** §5.2, Figure 2 "Candidates". The election timer fired, because this node received no heartbeat for too long. */
+  /** Step 2. §5.2, Figure 2 "Candidates". The election timer fired, because this node received no heartbeat for too long. */
   onElectionTimeout(state, world) {
     // stub: start an election
     if (state.role.kind === 'leader') return;
@@ -47,7 +47,7 @@ export const election: Election = {
     leadIfElected(state, world);
   },
 
-  /** Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it or refuse it. */
+  /** Steps 3 and 4. Figure 2 "RequestVote RPC", receiver; §5.4.1. A candidate requests a vote. Grant it or refuse it. */
   onRequestVote(state, from, message, world) {
     // stub: decide whether the candidate gets the vote of this node, and reply
     const isCurrentTerm = message.term === state.currentTerm;
@@ -61,7 +61,7 @@ export const election: Election = {
     world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted });
   },
 
-  /** §5.2. A reply to a RequestVote arrived. It can be late, or a repetition. */
+  /** Step 5. §5.2. A reply to a RequestVote arrived. It can be late, or a repetition. */
   onRequestVoteReply(state, from, message, world) {
     // stub: count the votes, and become the leader with a majority
     // §5.1: a reply to an older request says nothing about this term.
@@ -70,7 +70,7 @@ export const election: Election = {
     leadIfElected(state, world);
   },
 
-  /** §5.2. An AppendEntries message of `term` arrived. Its sender may be an outdated leader. */
+  /** Step 6. §5.2. An AppendEntries message of `term` arrived. Its sender may be an outdated leader. */
   onLeaderHeard(state, leader, term, world) {
     // stub: follow the leader that sent the message, unless it is outdated
     if (term < state.currentTerm) return;

@@ -29,7 +29,7 @@ const batchLimit = 1_000;
 type Conflict = NonNullable<AppendEntriesReply['conflict']>;
 
 export const logReplication: Replication = {
-  /** Figure 2 "Volatile state on leaders". This node won an election. `nextIndex` and `matchIndex` in `state.role` are empty. */
+  /** Step 1. Figure 2 "Volatile state on leaders". This node won an election. `nextIndex` and `matchIndex` in `state.role` are empty. */
   onElected(state, _world) {
     // stub: set `nextIndex` and `matchIndex` for each follower of a new leader
     if (state.role.kind !== 'leader') return;
@@ -39,7 +39,7 @@ export const logReplication: Replication = {
     }
   },
 
-  /** §5.3, Figure 2 "Leaders". A client sent a command. Return its index in the log, or null if this node is not the leader. */
+  /** Step 1. §5.3, Figure 2 "Leaders". A client sent a command. Return its index in the log, or null if this node is not the leader. */
   onCommand(state, command, world) {
     // stub: append the command of a client to the log of the leader
     if (state.role.kind !== 'leader') return null;
@@ -49,7 +49,7 @@ export const logReplication: Replication = {
     return end + 1;
   },
 
-  /** Figure 2 "AppendEntries RPC", receiver. The sender may be an outdated leader. */
+  /** Steps 2 and 3. Figure 2 "AppendEntries RPC", receiver. The sender may be an outdated leader. */
   onAppendEntries(state, from, message, world) {
     // stub: check the entries of a leader, store them, and reply
     const { currentTerm: term } = state;
@@ -68,7 +68,7 @@ export const logReplication: Replication = {
     world.send(from, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastNew });
   },
 
-  /** Figure 2 "AppendEntries RPC", arguments. Send `peer` the entries that it needs, or a heartbeat without entries. */
+  /** Step 4. Figure 2 "AppendEntries RPC", arguments. Send `peer` the entries that it needs, or a heartbeat without entries. */
   sendEntries(state, peer, world) {
     // stub: send a follower the entries that it needs
     if (state.role.kind !== 'leader') return;
@@ -90,7 +90,7 @@ export const logReplication: Replication = {
     if (trusted) state.role.nextIndex[peer] = prevLogIndex + entries.length + 1;
   },
 
-  /** Figure 2 "Leaders"; §5.3, §5.4.2. A reply to an AppendEntries arrived. It can be late, or a repetition. */
+  /** Steps 5 and 6. Figure 2 "Leaders"; §5.3, §5.4.2. A reply to an AppendEntries arrived. It can be late, or a repetition. */
   onAppendEntriesReply(state, from, message, world) {
     // stub: update the follower’s indexes, and commit entries
     // §5.1: a reply to an older request says nothing about this term.

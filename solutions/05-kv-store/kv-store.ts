@@ -31,7 +31,7 @@ const mostKept = 10_000;
 const cleaningInterval = 1_000;
 
 export const kvStore: KeyValue = {
-  /** §8. A client sent a read or a write. This node can have any role. On a leader, `propose` appends a command to the log. */
+  /** Steps 1, 2 and 4. §8. A client sent a read or a write. This node can have any role. On a leader, `propose` appends a command to the log. */
   onRequest(state, from, request, world, propose) {
     // stub: propose the write of a client
     const { id, ask } = request;
@@ -53,7 +53,7 @@ export const kvStore: KeyValue = {
     }
   },
 
-  /** §5.3, §8. The entry at `index` is committed. Called in log order. */
+  /** Steps 1 to 4. §5.3, §8. The entry at `index` is committed. Called in log order. */
   apply(state, entry, index, world) {
     // stub: apply a committed entry to the key-value store
     const { term, command } = entry;
@@ -68,14 +68,14 @@ export const kvStore: KeyValue = {
     answerReads(state, world);
   },
 
-  /** §8. This node won an election. */
+  /** Step 4. §8. This node won an election. */
   onElected(_state, _world, propose) {
     // stub: commit the entries of earlier leaders
     // §8: only an entry of its own term shows a leader which of the older ones are committed.
     propose({ kind: 'no-op' });
   },
 
-  /** This node is no longer the leader. Which clients still wait for a reply? */
+  /** Step 5. This node is no longer the leader. Which clients still wait for a reply? */
   onDeposed(state, world) {
     // stub: reply to the clients that still wait
     const { kv } = state;
@@ -85,7 +85,7 @@ export const kvStore: KeyValue = {
     world.clearTimer('confirm');
   },
 
-  /** §8. The node `from` considers itself the leader, and asks this node for a confirmation. */
+  /** Step 11. §8. The node `from` considers itself the leader, and asks this node for a confirmation. */
   onConfirmLeader(state, from, message, world) {
     // stub: reply to a leader that asks for a confirmation
     const { term, round } = message;
@@ -94,7 +94,7 @@ export const kvStore: KeyValue = {
     world.send(from, { kind: 'ConfirmLeaderReply', term, round });
   },
 
-  /** §8. A reply to a ConfirmLeader arrived. It can be late, or a repetition. */
+  /** Step 11. §8. A reply to a ConfirmLeader arrived. It can be late, or a repetition. */
   onConfirmLeaderReply(state, from, message, world) {
     // stub: count the confirmations, and reply to the waiting reads
     const { term, round } = message;
@@ -104,7 +104,7 @@ export const kvStore: KeyValue = {
     noticeMajority(state, world);
   },
 
-  /** The timer `confirm` fired. Only this stage uses it. */
+  /** Step 11. The timer `confirm` fired. Only this stage uses it. */
   onConfirmTimeout(state, world) {
     // stub: ask the other nodes whether this node is still the leader
     const { kv } = state;
