@@ -9,3 +9,14 @@ newest-gets-undefined:
   step: 2
   replace: "known ? consistency.newest(known, version) : version"
   with: "consistency.newest(known, version)"
+
+# The loop ends after the first new key.
+return-for-continue:
+  step: 2
+  replace: "for (const [key, version] of Object.entries(gossip.entries)) merge(state.entries, key, version);"
+  with: |-
+    for (const [key, version] of Object.entries(gossip.entries)) {
+      const isNew = !state.entries[key];
+      merge(state.entries, key, version);
+      if (isNew) return;
+    }

@@ -117,3 +117,13 @@ next-without-plus-one:
   with: |-
     Math.max(next, message.matchIndex);
     } else if (next > match) {
+
+# A heartbeat begins at the start of the log, so a follower with another log never refuses it.
+heartbeat-from-the-start:
+  step: 5
+  replace: |-
+    prevLogIndex,
+    prevLogTerm: termAt(state.log, prevLogIndex) ?? 0,
+  with: |-
+    prevLogIndex: entriesAfter(state.log, prevLogIndex).length > 0 ? prevLogIndex : 0,
+    prevLogTerm: entriesAfter(state.log, prevLogIndex).length > 0 ? (termAt(state.log, prevLogIndex) ?? 0) : 0,

@@ -10,6 +10,8 @@ export interface NarrateOptions {
   receivers?: string | undefined;
   /** Whether the run is about clients. Then entries are shown by their commands, and of a node only its role. */
   isAboutClients?: boolean | undefined;
+  /** Whether the run is about replication. Then a heartbeat always shows its `prevLogIndex`. */
+  isAboutLog?: boolean | undefined;
   /** Replaces the event's own sentence. */
   sentence?: string | undefined;
 }
@@ -48,7 +50,13 @@ function sentenceOf<S extends Shape>(trace: Trace<S>, index: number, options: Na
   if (confirmsPut(trace, event)) return phrase('put-done', { from: merged.from, to: merged.to });
   const commands = options.isAboutClients && encodeCommands(merged);
   if (commands) return commands;
-  return hasNeedlessDetails(trace, index) ? encodeMessage(merged).sentence : (encodeEvent(merged) ?? '');
+  const { sentence, details } = encodeMessage(merged);
+  const { entries, prevLogIndex, prevLogTerm } = event.message as Record<string, unknown>;
+  const isLogHeartbeat = options.isAboutLog && Array.isArray(entries) && entries.length === 0;
+  if (!isLogHeartbeat) return hasNeedlessDetails(trace, index) ? sentence : (encodeEvent(merged) ?? '');
+  // The details leave out the start of the log.
+  const start = prevLogIndex === 0 && prevLogTerm === 0 && phrase('after-entry', { index: 0, term: 0 });
+  return phrase('with-details', { sentence, details: [start, details].filter((each) => each).join('; ') });
 }
 
 const messageOf = <S extends Shape>(event: TraceEvent<S>): Message | undefined =>

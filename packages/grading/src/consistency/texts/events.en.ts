@@ -23,6 +23,7 @@ export const events = {
   'replica-unreached': 'No message brings {pair} to {node}',
   'replica-silent': '{node} sends no reply to {client}',
   'replica-clock': '{text}, with `{name}` = {clock}',
+  'replica-other-keys': '{text}. Other keys in this message: {count}',
   'replica-now': '{text}. Now {to} has {pair}',
   'replica-still': '{text}. {to} still has {pair}',
   'replica-no-entry': 'no entry for {key}',

@@ -28,6 +28,7 @@ export const events: EventsTranslation<typeof en> = {
   'replica-unreached': '{pair} を {node} に届けるメッセージがありません',
   'replica-silent': '{node} は {client} に返信しません',
   'replica-clock': '{text}。`{name}` は {clock} です',
+  'replica-other-keys': '{text}。このメッセージには、ほかに {count} 個のキーがあります',
   'replica-now': '{text}。{to} のデータは「{pair}」になります',
   'replica-still': '{text}。{to} のデータは「{pair}」のままです',
   'replica-no-entry': '{key} のエントリなし',
