@@ -57,3 +57,29 @@ votes-for-me:
   step: 3
   replace: "state.votedFor = from;"
   with: "state.votedFor = state.me;"
+
+# The requests have the term from before it was raised.
+term-raised-after-send:
+  step: 2
+  replace: |-
+    if (state.role.kind === 'leader') return;
+    state.currentTerm += 1;
+    state.votedFor = state.me;
+    world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
+    state.role = { kind: 'candidate', votes: [state.me] };
+    world.setTimer('election', electionTimeout.min, electionTimeout.max);
+    for (const peer of state.peers)
+      world.send(peer, {
+        kind: 'RequestVote',
+        term: state.currentTerm,
+  with: |-
+    if (state.role.kind === 'leader') return;
+    const term = state.currentTerm++;
+    state.votedFor = state.me;
+    world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
+    state.role = { kind: 'candidate', votes: [state.me] };
+    world.setTimer('election', electionTimeout.min, electionTimeout.max);
+    for (const peer of state.peers)
+      world.send(peer, {
+        kind: 'RequestVote',
+        term,

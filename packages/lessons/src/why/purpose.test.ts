@@ -1,7 +1,7 @@
 import { builtInStages } from '@weekend/grading/stages';
 import { expect, test } from 'vitest';
 import { isRaftStage } from '../game/stages.ts';
-import { describePrevented, purposeOf } from './purpose.ts';
+import { describePrevented, describeRule, purposeOf } from './purpose.ts';
 
 test.for(builtInStages.filter(({ name }) => !isRaftStage(name)))(
   'each rule of $name says what it prevents',
@@ -15,7 +15,15 @@ test.for(builtInStages.filter(({ name }) => !isRaftStage(name)))(
 );
 
 test('a mistake that any handler can make does not get the harm of its milestone', () => {
-  expect(describePrevented('gossip', 'refutation', 'en', { id: 'not-deterministic', values: {} })).toBeUndefined();
+  expect(describePrevented('gossip', 'refutation', 'en', 'not-deterministic')).toBeUndefined();
+  const explain = (mistakeId: string) =>
+    describeRule({ stage: 'election', milestone: 'newer-term', mistakeId }, 'safety', 'en');
+  expect(explain('foreign-field')).toMatch(/^This rule is for safety/);
+  expect(explain('not-follower')).toContain('ignores a newer term');
+});
+
+test('the sentence about votes also fits a vote in an older term', () => {
+  expect(describePrevented('election', 'one-vote-a-term', 'en', 'vote-granted')).toMatch(/twice.*older term/);
 });
 
 test.each([

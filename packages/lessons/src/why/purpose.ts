@@ -98,30 +98,27 @@ export function purposeOf(stage: string, milestone: string, mistake?: Mistake): 
   return special || (find(mistakePurposes[stage], id) ?? find(sharedPurposes, id) ?? ofMilestone);
 }
 
+type Failed = { stage: string; milestone?: string; mistakeId?: string | undefined };
+
 /** Says what a rule prevents. A mistake with another purpose than its milestone gets only the general sentence. */
-export function describeRule(stage: string, milestone: string, purpose: Purpose, language: Language): string {
+export function describeRule(
+  { stage, milestone = '', mistakeId }: Failed,
+  purpose: Purpose,
+  language: Language,
+): string {
   const isTypical = purpose === purposeOf(stage, milestone);
-  const prevented = isTypical ? stageTexts[stage]?.[language].prevents[milestone] : undefined;
+  const prevented = isTypical ? describePrevented(stage, milestone, language, mistakeId) : undefined;
   return prevented ?? translate(language, ({ purposes }) => purposes[purpose]);
 }
 
-/**
- * Says what the rule of a milestone prevents, in a stage without a search for harm. Returns undefined for a mistake that any
- * handler can make, because it breaks another rule.
- */
-export function describePrevented(
+/** Says what a milestone's rule prevents. Returns undefined for a mistake that any handler can make, because it breaks another rule. */
+export const describePrevented = (
   stage: string,
-  milestone: string,
+  id: string,
   language: Language,
-  mistake?: Mistake,
-): string | undefined {
-  if (isRaftStage(stage) || (mistake && find(sharedPurposes, mistake.id))) return undefined;
-  // The log store's milestones for speed also compare the data.
-  const losesData = /^(group-commit|large-log)$/.test(milestone) && dataMistakes.test(mistake?.id ?? '');
-  return stageTexts[stage]?.[language].prevents[losesData ? 'save-and-restore' : milestone];
-}
-
-const dataMistakes = /^(resolved-save-lost|restored-data-differs|incomplete-saves|open-failed)$/;
+  mistake?: string,
+): string | undefined =>
+  mistake && find(sharedPurposes, mistake) ? undefined : stageTexts[stage]?.[language].prevents[id];
 
 const find = (table: IdsByPurpose, id: string): Purpose | undefined =>
   (Object.keys(table) as Purpose[]).find((purpose) => table[purpose].split(/\s+/).includes(id));

@@ -49,6 +49,7 @@ export interface Why {
   runs: number;
   unwrittenRuns: number;
   milestone?: string;
+  mistakeId?: string | undefined;
   purpose?: Purpose;
   /** Whether the failed test has a message of a new member. No run of the search has one. */
   isFromNewMember?: boolean;
@@ -77,7 +78,7 @@ export async function why(request: WhyRequest): Promise<Why> {
   const result = {
     stage,
     ...counts,
-    ...(purpose && { milestone, purpose }),
+    ...(purpose && { milestone, mistakeId: mistake?.id, purpose }),
     ...(isFromNewMember && { isFromNewMember }),
   };
   const standIns = new Set<string>();
@@ -148,11 +149,11 @@ export function tellWhy(result: Why, language: Language): WhyText {
 type Translate = (id: keyof typeof en.why, values?: Record<string, string | number>) => string;
 
 function describeWithoutRun(result: Why, language: Language, say: Translate): WhyText {
-  const { stage, runs, unwrittenRuns, milestone = '', purpose, isFromNewMember } = result;
+  const { runs, unwrittenRuns, purpose, isFromNewMember } = result;
   if (isFromNewMember) return { heading: say('rule'), notes: [say('new-member')], story: [] };
   const limits = say(unwrittenRuns > runs / 2 ? 'unwritten' : 'proves-nothing');
   if (!purpose) return { heading: say('survived', { runs }), notes: [limits], story: [] };
-  const notes = [describeRule(stage, milestone, purpose, language), say('not-shown', { runs }), limits];
+  const notes = [describeRule(result, purpose, language), say('not-shown', { runs }), limits];
   return { heading: say('rule'), notes, story: [] };
 }
 

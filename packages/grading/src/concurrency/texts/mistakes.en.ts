@@ -144,7 +144,7 @@ export const mistakes = {
   }),
   'limit-exceeded': ({ task, limit }: Numbers<'task' | 'limit'>) => ({
     found: `The limit was ${limit}, and ${count(limit, 'task')} ${limit === 1 ? 'was' : 'were'} already running. But \`atMost\` also started task ${task}.`,
-    expected: `task ${task} waits until a running task has finished.`,
+    expected: `task ${task} waits until a running task has finished. Without the limit, tasks can use up the connections or the memory.`,
     hint: 'How does your code count the running tasks? Does it compare this number with `limit` right before each start?',
   }),
   'task-skipped': ({ way, task, next }: { way: string } & Numbers<'task' | 'next'>) => ({
@@ -189,7 +189,7 @@ export const mistakes = {
   }),
   'read-too-early': ({ found }: Strings<'found'>) => ({
     found: `The test had not called \`resolve\` or \`reject\` yet. But \`read()\` already returned ${found}.`,
-    expected: '`read()` waits until the future is settled.',
+    expected: '`read()` waits until the future is settled. Before that, it has no result.',
     hint: 'What does your `read` return while there is no result yet?',
   }),
   'reader-waits-forever': ({ reader, call }: { reader: number; call: string }) => ({
@@ -270,7 +270,7 @@ export const mistakes = {
   }),
   'caller-waits-forever': ({ caller, isAfterError }: { caller: number; isAfterError: boolean }) => ({
     found: `Caller ${caller} requested the lock, but your \`mutex\` never gave it the lock. All earlier holders had finished.`,
-    expected: `caller ${caller} gets the lock as soon as no other caller is using it${isAfterError ? ', also after an error' : ''}.`,
+    expected: `caller ${caller} gets the lock as soon as no other caller is using it${isAfterError ? ', also after an error' : ''}. Otherwise, its work never runs.`,
     hint: isAfterError
       ? 'Does `run` release the lock if `critical` fails, or if it throws at once?'
       : 'Does every release wake the next waiting caller? Does it mark the lock as free if no caller is waiting?',

@@ -135,7 +135,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'limit-exceeded': ({ task, limit }) => ({
     found: `上限は ${limit} で、すでに ${limit} 個のタスクが動いていました。しかし、\`atMost\` はタスク ${task} も開始しました。`,
-    expected: `タスク ${task} は、動いているタスクが 1 つ終わるまで待ちます。`,
+    expected: `タスク ${task} は、動いているタスクが 1 つ終わるまで待ちます。上限がないと、接続やメモリーを使い切ることがあります。`,
     hint: '動いているタスクをどう数えていますか。開始の直前に、毎回その数を `limit` と比べていますか。',
   }),
   'task-skipped': ({ way, task, next }) => ({
@@ -182,7 +182,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'read-too-early': ({ found }) => ({
     found: `テストはまだ \`resolve\` も \`reject\` も呼び出していません。しかし、\`read()\` は ${found} を返しました。`,
-    expected: '`read()` は、フューチャーが確定するまで待ちます。',
+    expected: '`read()` は、フューチャーが確定するまで待ちます。それまでは結果がないからです。',
     hint: 'まだ結果がないとき、`read` は何を返しますか。',
   }),
   'reader-waits-forever': ({ reader, call }) => ({
@@ -263,7 +263,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'caller-waits-forever': ({ caller, isAfterError }) => ({
     found: `呼び出し元 ${caller} はロックを要求しましたが、あなたの \`mutex\` はロックを渡しませんでした。それまでの保持者はすべて終わっていました。`,
-    expected: `${isAfterError ? 'エラーの後でも、' : ''}ほかの呼び出し元が使い終わったらすぐに、呼び出し元 ${caller} がロックを取得します。`,
+    expected: `${isAfterError ? 'エラーの後でも、' : ''}ほかの呼び出し元が使い終わったらすぐに、呼び出し元 ${caller} がロックを取得します。そうしないと、その処理はいつまでも実行されません。`,
     hint: isAfterError
       ? '`critical` が失敗したときや、すぐにエラーを投げたときにも、`run` はロックを解放しますか。'
       : '解放のたびに、次の呼び出し元を起こしていますか。待っている呼び出し元がなければ、ロックを空きにしていますか。',

@@ -54,7 +54,7 @@ export const resources = {
   }),
   'send-does-not-wait': (values: Send) => ({
     found: `${ahead(values)} So the channel was full. But \`${values.send}\` returned without waiting.`,
-    expected: `\`${values.send}\` waits until a receiver has made room for its value.`,
+    expected: `\`${values.send}\` waits until a receiver has made room for its value. Otherwise, a fast sender fills the memory.`,
     rule: 'A sender waits while the channel is full. Waiting senders continue in order',
     hint:
       values.receives === 0
@@ -63,7 +63,7 @@ export const resources = {
   }),
   'send-keeps-waiting': (values: Send) => ({
     found: `${ahead(values)} So there was room for another value. But \`${values.send}\` kept waiting.`,
-    expected: `\`${values.send}\` returns as soon as the channel has room for its value.`,
+    expected: `\`${values.send}\` returns as soon as the channel has room for its value. Otherwise, the sender loses time, or never continues.`,
     rule: 'A sender waits only while the channel is full',
     hint:
       values.receives === 0

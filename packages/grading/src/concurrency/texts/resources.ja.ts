@@ -33,7 +33,7 @@ export const resources: MistakesTranslation<typeof en> = {
   }),
   'send-does-not-wait': ({ send, capacity, ahead, receives }) => ({
     found: `チャネルの容量は ${capacity} で、先に送られた値が ${ahead} 個残っていました。つまり満杯でした。しかし、\`${send}\` は待たずに戻りました。`,
-    expected: `\`${send}\` は、受け手が空きを作るまで待ちます。`,
+    expected: `\`${send}\` は、受け手が空きを作るまで待ちます。そうしないと、速い送り手がメモリーを使い切ります。`,
     rule: 'チャネルが満杯の間、送り手は待つ。待っている送り手は順番に再開する',
     hint:
       receives === 0
@@ -42,7 +42,7 @@ export const resources: MistakesTranslation<typeof en> = {
   }),
   'send-keeps-waiting': ({ send, capacity, ahead, receives }) => ({
     found: `チャネルの容量は ${capacity} で、先に送られた値は ${ahead} 個残っていました。つまり空きがありました。しかし、\`${send}\` は待ち続けました。`,
-    expected: `\`${send}\` は、チャネルに空きができたらすぐに戻ります。`,
+    expected: `\`${send}\` は、チャネルに空きができたらすぐに戻ります。そうしないと、送り手は時間を無駄にするか、先へ進めません。`,
     rule: '送り手が待つのは、チャネルが満杯の間だけ',
     hint:
       receives === 0

@@ -89,12 +89,12 @@ export const mistakes = {
   }),
   'other-version': ({ a, b, result }: { a: string; b: string; result: string }) => ({
     found: `\`newest\` received the versions ${a} and ${b}, and returned ${result}.`,
-    expected: 'one of the two versions, unchanged.',
+    expected: 'one of the two versions, unchanged. A replica stores this result, and compares it again later.',
     hint: 'Does every path through `newest` return `a` or `b`?',
   }),
   'older-version-wins': ({ a, b }: { a: string; b: string }) => ({
     found: `The test called \`newest\` with \`a\` = ${a} and \`b\` = ${b}. \`newest\` returned the version with the lower time.`,
-    expected: '`newest` returns the version with the higher time.',
+    expected: '`newest` returns the version with the higher time. That write is the later one.',
     hint: 'Do you compare the two times first, as plain numbers? The writer matters only if the times are equal.',
   }),
   'write-not-newer': ({ oldTime, newTime }: { oldTime: number; newTime: number }) => ({

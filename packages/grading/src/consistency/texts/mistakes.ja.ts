@@ -84,12 +84,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'other-version': ({ a, b, result }) => ({
     found: `\`newest\` にバージョン ${a} と ${b} を渡すと、${result} を返しました。`,
-    expected: '2 つのバージョンのどちらかを、そのまま返します。',
+    expected: '2 つのバージョンのどちらかを、そのまま返します。レプリカはこの結果を保存し、後でまた比べるからです。',
     hint: '`newest` は、どの場合にも `a` か `b` を返していますか。',
   }),
   'older-version-wins': ({ a, b }) => ({
     found: `\`newest\` に \`a\` = ${a} と \`b\` = ${b} を渡しました。\`newest\` は時刻の小さいほうを返しました。`,
-    expected: '`time` の大きいほうを返します。',
+    expected: '`time` の大きいほうを返します。そちらが後の書き込みだからです。',
     hint: '最初に 2 つの時刻を数値のまま比べていますか。writer を使うのは、時刻が等しいときだけです。',
   }),
   'write-not-newer': ({ oldTime, newTime }) => ({

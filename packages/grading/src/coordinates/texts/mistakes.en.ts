@@ -100,7 +100,7 @@ export const mistakes = {
   }),
   'invalid-stored': ({ field, value }: Values<'field' | 'value'>) => ({
     found: `The test called \`onRoundTrip\` with an invalid measurement: \`${field}\` was ${value}. Your code changed \`state\`.`,
-    expected: `\`onRoundTrip\` ignores the measurement and leaves \`state\` unchanged. ${field === 'seconds' ? 'A time must be from 0 to 10 seconds' : 'A coordinate must have 8 dimensions, and only finite numbers'}.`,
+    expected: `\`onRoundTrip\` ignores the measurement and leaves \`state\` unchanged. ${field === 'seconds' ? 'A time must be from 0 to 10 seconds' : 'A coordinate must have 8 dimensions, and only finite numbers'}. An invalid value can spread to other members.`,
     hint: `Print the result of your check of \`${field}\` for this value. Does \`onRoundTrip\` then return before its first change of \`state\`?`,
     suspect: 'onRoundTrip',
   }),

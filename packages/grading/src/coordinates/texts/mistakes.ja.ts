@@ -85,7 +85,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'invalid-stored': ({ field, value }) => ({
     found: `テストは、\`${field}\` が ${value} の不正な測定で \`onRoundTrip\` を呼びました。コードは \`state\` を変えました。`,
-    expected: `この測定は無視して、\`state\` を変えません。${field === 'seconds' ? '時間は 0 から 10 秒までです' : '座標は 8 次元で、値はすべて有限の数です'}。`,
+    expected: `この測定は無視して、\`state\` を変えません。${field === 'seconds' ? '時間は 0 から 10 秒までです' : '座標は 8 次元で、値はすべて有限の数です'}。不正な値は、ほかのメンバーにも広がることがあります。`,
     hint: `この値について、\`${field}\` の検査の結果を表示してください。その後、\`onRoundTrip\` は \`state\` を変える前に戻っていますか。`,
   }),
   'valid-ignored': ({ time }) => ({

@@ -20,7 +20,7 @@ export const probeMistakes = {
   }),
   'no-ping': ({ node, pinged }: { node: string; pinged: string[] }) => ({
     found: `A period began. ${pinged.length === 0 ? `${node} sent no ping` : pinged.includes(node) ? `${node} pinged itself` : `${node} pinged ${pinged[0]}, which is no longer alive or suspect`}.`,
-    expected: `${node} pings one other member that is alive or suspect.`,
+    expected: `${node} pings one other member that is alive or suspect. Without pings, a crash stays unnoticed.`,
     hint: pinged.length === 0 ? 'Does `onProbe` reach `world.send`, with or without a previous probe?' : liveTarget,
     suspect: 'onProbe',
   }),
@@ -78,7 +78,7 @@ export const probeMistakes = {
 
   'useless-helper': ({ node, target, helper, status }: Accused & { helper: string }) => ({
     found: `${node} pinged ${target} and received no ack. Then ${node} asked ${helper === node ? 'itself' : helper} to ping ${target}.${[node, target].includes(helper) ? '' : ` But ${node} lists ${helper} as ${status}.`}`,
-    expected: `${node} asks only other members that are alive or suspect. The target cannot be a helper.`,
+    expected: `${node} asks only other members that are alive or suspect. The target cannot be a helper. Only another running member can try a second route.`,
     hint: 'From which list does your code choose the helpers?',
     suspect: 'onProbeTimeout',
   }),
@@ -108,13 +108,13 @@ export const probeMistakes = {
   }),
   'request-ignored': ({ node, requester, target }: Relayed) => ({
     found: `${requester} asked ${node} to ping ${target}, but ${node} did not ping ${target}.`,
-    expected: `a ping from ${node} to ${target}.`,
+    expected: `a ping from ${node} to ${target}. Without this help, one broken link makes a healthy member a suspect.`,
     hint: 'Does `onIndirectPing` always send a ping, and to `target`?',
     suspect: 'onIndirectPing',
   }),
   'ack-invented': ({ node, requester, target }: Relayed) => ({
     found: `${requester} asked ${node} to ping ${target}. ${target} had not replied yet, but ${node} already sent an ack to ${requester}.`,
-    expected: `${node} waits for the ack of ${target}, and only then forwards it to ${requester}.`,
+    expected: `${node} waits for the ack of ${target}, and only then forwards it to ${requester}. Otherwise, a crashed member looks alive.`,
     hint: 'Does each ping have a new number? Do you forward an ack only when this number arrives?',
   }),
   'ack-not-passed-on': ({ node, requester, target, expected, sent }: Forwarded) => ({
@@ -137,7 +137,7 @@ export const probeMistakes = {
   }),
   'left-out': ({ node, member, periods, longest }: Values<'node' | 'member', 'periods' | 'longest'>) => ({
     found: `${member} is a live member. But ${node} did not ping ${member} for ${periods} periods in a row.`,
-    expected: `${node} pings ${member} once in every round. In this test, that means at least once in ${longest} periods.`,
+    expected: `${node} pings ${member} once in every round. In this test, that means at least once in ${longest} periods. Otherwise, its crash can stay unnoticed for a long time.`,
     hint: printRound,
     suspect: 'onProbe',
   }),

@@ -15,7 +15,8 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   }),
   'no-ping': ({ node, pinged }) => ({
     found: `周期が始まりました。${pinged.length === 0 ? `${node} は ping を送りませんでした` : pinged.includes(node) ? `${node} は自分に ping を送りました` : `${node} は、alive でも suspect でもない ${pinged[0]} に ping を送りました`}。`,
-    expected: '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。',
+    expected:
+      '`alive` か `suspect` の、自分以外のメンバーに ping を送ります。ping がないと、クラッシュに気づけません。',
     hint: pinged.length === 0 ? '前の確認があってもなくても、`onProbe` は `world.send` まで進みますか。' : liveTarget,
   }),
   'several-pings': ({ node, pings }) => ({
@@ -70,7 +71,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
       helper === target
         ? `${node} は、応答のない ${target} 自身に手伝いを頼みました。`
         : `${node} は、${target} への ping を ${helper} に頼みました。${helper} は${helper === node ? '自分自身' : ` ${status} `}です。`,
-    expected: `${target} 以外で、\`alive\` か \`suspect\` のメンバーに頼みます。`,
+    expected: `${target} 以外で、\`alive\` か \`suspect\` のメンバーに頼みます。別の経路を試せるのは、動いているほかのメンバーだけだからです。`,
     hint: '頼む相手を、どのリストから選んでいますか。',
   }),
   'wrong-number-of-helpers': ({ node, target, helpers, expected }) => ({
@@ -95,12 +96,12 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   }),
   'request-ignored': ({ node, requester, target }) => ({
     found: `${requester} が ${target} への ping を頼みましたが、${node} は ${target} に送りませんでした。`,
-    expected: `${node} が ${target} に ping を送ります。`,
+    expected: `${node} が ${target} に ping を送ります。この助けがないと、経路が 1 本切れただけで、正常なメンバーが疑われます。`,
     hint: '`onIndirectPing` は、必ず `target` に ping を送っていますか。',
   }),
   'ack-invented': ({ node, requester, target }) => ({
     found: `${requester} が ${target} への ping を頼みました。${target} が応答する前に、${node} は ${requester} に ack を送りました。`,
-    expected: `${target} が ${node} の ping に応答してから、ack を送ります。`,
+    expected: `${target} が ${node} の ping に応答してから、ack を送ります。そうしないと、クラッシュしたメンバーが生きているように見えます。`,
     hint: 'ping ごとに新しい番号を使っていますか。ack を転送するのは、その番号が届いたときだけですか。',
   }),
   'ack-not-passed-on': ({ node, requester, target, expected, sent }) => ({
@@ -123,7 +124,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   }),
   'left-out': ({ node, member, periods, longest }) => ({
     found: `${node} は、${periods} 周期の間 ${member} を調べていません。`,
-    expected: `${member} をラウンドごとに 1 回調べます。このテストでは、${longest} 周期に 1 回以上です。`,
+    expected: `${member} をラウンドごとに 1 回調べます。このテストでは、${longest} 周期に 1 回以上です。そうしないと、そのクラッシュが長い間見つからないことがあります。`,
     hint: printRound,
   }),
   'incomplete-round': ({ node, targets }) => ({

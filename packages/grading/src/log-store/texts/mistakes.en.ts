@@ -111,7 +111,7 @@ export const mistakes = {
   }),
   'invalid-value-used': ({ error }: { error: string }) => ({
     found: `\`open\` used a value from the store that was not valid. This caused the error "${error.replaceAll('\0', '␀')}".`,
-    expected: '`open` checks each record before it decodes the record.',
+    expected: '`open` checks each record before it decodes the record. A damaged record can contain any text.',
     hint: 'Does `open` compare each stored checksum with the `checksum` of the whole text? If they differ, does `open` still decode the text?',
   }),
   'open-hangs': () => ({

@@ -101,7 +101,8 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'invalid-value-used': ({ error }) => ({
     found: `\`open\` はストアの不正な値を使いました。そのため、エラー「${error.replaceAll('\0', '␀')}」が起きました。`,
-    expected: '`open` は、どのレコードも、デコードする前に検査します。',
+    expected:
+      '`open` は、どのレコードも、デコードする前に検査します。壊れたレコードには、どんな内容もありうるからです。',
     hint: '`open` は、保存されたどのチェックサムも、本文全体の `checksum` と比べていますか。合わないときも、本文をデコードしていませんか。',
   }),
   'open-hangs': () => ({

@@ -146,7 +146,8 @@ export const mistakes = {
   }),
   'gang-split': ({ started, rejected }: Record<'started' | 'rejected', Values.Ids>) => ({
     found: `\`commit\` got a plan in the mode \`all-or-nothing\`. A part of the plan cannot start. \`commit\` returned ${named('task', rejected)} as rejected, but did not return ${named('task', started)}.`,
-    expected: '`commit` returns every placement of the plan. In this mode, no task starts if one task is rejected.',
+    expected:
+      '`commit` returns every placement of the plan. In this mode, no task starts if one task is rejected. A part of the job would only take up room.',
     hint: 'In this mode, what does your code do with the other placements after a rejection?',
     suspect: 'commit',
   }),

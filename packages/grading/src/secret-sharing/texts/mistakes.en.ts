@@ -111,7 +111,7 @@ export const mistakes = {
   }),
   'x-changed': ({ before, after }: Values<'call' | 'before' | 'after'>) => ({
     found: `\`refresh\` got shares with the x values ${before}. It returned shares with the x values ${after}.`,
-    expected: 'each new share has the same x as the old share that it replaces.',
+    expected: 'each new share has the same x as the old share that it replaces. A share is only valid at its own x.',
     hint: 'The last byte of a share is its x. Does your code keep it?',
     suspect: 'refresh',
   }),

@@ -103,7 +103,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'x-changed': ({ before, after }) => ({
     found: `\`refresh\` が受け取ったシェアの x は ${before}、返したシェアの x は ${after} でした。`,
-    expected: '新しいシェアの x は、元のシェアと同じです。',
+    expected: '新しいシェアの x は、元のシェアと同じです。シェアは自分の x でだけ有効だからです。',
     hint: 'シェアの最後のバイトは x です。それを残していますか。',
   }),
   'not-repeatable': ({ name }) => ({

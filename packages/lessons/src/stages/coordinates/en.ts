@@ -36,10 +36,9 @@ export const en = {
     distance: 'With wrong estimates, requests go to a distant server instead of the nearest one.',
     spring: 'Members that move the wrong way make the map worse with every ping.',
     'random-direction': 'All members start at one point, so they would stay there, or on one line.',
-    height: 'Without a height, a member with a slow link may have no place that fits all its round-trip times.',
-    confidence:
-      'A move must make the estimate better, and a new member must not pull the others away from their correct places.',
-    'invalid-data': 'One `NaN` spreads with each ping, until no member has a coordinate.',
+    height: 'Without a correct height, a member with a slow link may have no place that fits its round-trip times.',
+    confidence: 'If a move or its weight is wrong, members pull each other away from their correct places.',
+    'invalid-data': 'One invalid value, such as `NaN`, can spread with each ping to the coordinates of all members.',
     'latency-filter':
       'Without this rule, one slow ping can move a member far from its correct place, or the member notices a changed route late.',
     adjustment: 'Without this rule, the estimates for a member can stay too long, or too short, on average.',

@@ -41,15 +41,15 @@ export const en = {
       'A node that ignores a newer term keeps acting as in the old one. An old leader can then overwrite the writes of the new leader.',
     'stand-for-election': 'If no follower starts a proper election, the cluster stays without a leader after a crash.',
     'one-vote-a-term':
-      'If a node votes for two candidates in one term, both can win. Two leaders can then accept different writes.',
+      'If a node gives its vote twice or forgets it, a term can have two leaders. A vote for a request of an older term can be missing in the current election.',
     'up-to-date-log':
       'Followers copy the leader’s log. If a node with an outdated log wins, writes that had succeeded can be lost.',
     majority:
-      'Each node votes once per term, so only one candidate per term can have a majority. A wrong count can give a term two leaders.',
+      'Each node votes once per term, so only one candidate per term can have a majority. A wrong count or a second vote can give a term two leaders.',
     'yields-to-the-leader':
-      'A node that does not follow the current leader keeps starting elections. Clients have to wait during each one.',
+      'Each node must know the current leader, and help to elect the next one. Otherwise, clients wait longer for a leader.',
     'election-timer':
-      'A timer that restarts too rarely causes needless elections. A timer that restarts too often can prevent a necessary one.',
+      'If elections begin too early, too late or on several nodes at once, clients wait longer for a leader.',
     'survives-crashes':
       'A node that forgets its term or its vote in a crash can vote twice. The term can then have two leaders.',
   },

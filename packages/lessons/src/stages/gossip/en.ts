@@ -41,16 +41,14 @@ export const en = {
   },
   prevents: {
     'ping-and-ack': 'Without this rule, a crashed member stays in the list, or a healthy one is suspected.',
-    'indirect-ping': 'Without this rule, one broken link is enough to make a healthy member a suspect.',
+    'indirect-ping': 'Without this rule, one broken link makes a healthy member a suspect, or a crash goes unnoticed.',
     'round-robin': 'Without this rule, a crash can stay unnoticed for a long time.',
-    precedence: 'If the order of arrival decides, an old update brings a dead member back, or removes a living one.',
-    refutation:
-      'Without this rule, a member that only paused is declared dead, or a crashed one stays a suspect forever.',
-    dissemination:
-      'News that is sent too rarely is likely to miss members, and news that is sent forever fills every message.',
+    precedence: 'If the wrong message decides, a member that is gone comes back, or a living one is missing.',
+    refutation: 'Without this rule, a living member is declared dead, or a suspicion or its refutations never end.',
+    dissemination: 'Without this rule, news misses members or comes late, or needless updates fill the messages.',
     'events-and-leave':
-      'Gossip cannot guarantee that an event arrives, but without this rule a member handles each copy again, and a member that has left looks crashed.',
+      'Without this rule, members drop or repeat events, or one that has left looks crashed or alive.',
     'random-faults': 'Without this rule, the members can still disagree after the network has recovered.',
-    lifeguard: 'Without this rule, one overloaded member can declare many healthy ones dead.',
+    lifeguard: 'Without this rule, a slow member can declare healthy ones dead, or a real crash is noticed late.',
   },
 };

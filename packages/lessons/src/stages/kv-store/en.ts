@@ -34,15 +34,15 @@ export const en = {
   },
   prevents: {
     'answered-when-applied':
-      'An entry that is not committed can still be lost. An early or wrong reply reports a write that may never happen.',
+      'A client acts on the reply to its write. An early or wrong reply can report a write that never happens, or deny one that does.',
     'exactly-once':
-      'A client repeats a write when it gets no reply. If the copy takes effect too, it can overwrite a newer value.',
+      'A client repeats a write when it gets no reply. Unless the write takes effect exactly once, and each copy gets its result, a value can be lost or a reply can be wrong.',
     'same-state-machine':
       'Any node can become the leader. If the same log gives the nodes different data, a new leader returns other values than the old one.',
     'new-leader-reads':
-      'A leader’s copy can be outdated. A read that does not wait can miss a write that has already succeeded.',
+      'A read must return the newest value that a client has written. If the leader replies too early, or its store is wrong, the read can return another value.',
     'leadership-lost':
-      'The next leader may replace the entries that clients wait for. A client could then get the result of another client’s write.',
+      'The next leader may commit or replace the entries that clients wait for. A reply that promises too much, or a second reply, can give a client a wrong result.',
     'confirmed-reads':
       'A disconnected leader does not know about newer writes. Unless a majority confirms it, it can return an old value.',
   },

@@ -38,17 +38,17 @@ export const en = {
   },
   prevents: {
     'leader-appends':
-      'The leader counts itself as one copy of an entry. If it has not stored the entry correctly, a write that succeeded can be lost.',
+      'Only the leader appends commands, and its log counts as one copy. If an entry is wrong, unsaved or removed, a write that succeeded can be lost.',
     'consistency-check':
-      'A follower that stores entries in the wrong place gets another log than the leader. The two nodes can then apply different commands.',
+      'If a follower accepts a wrong message, or its log does not fit its reply, two nodes can apply different commands.',
     'appends-what-is-new':
-      'The leader counts the entries that a follower has confirmed. If a late message deletes them, a write that succeeded can be lost.',
+      'The leader counts the entries that a follower has confirmed. If the follower’s log or its `matchIndex` is wrong, a write that succeeded can be lost.',
     'follower-commits':
-      'A follower that commits too much applies entries that a leader may still replace. Its data can then differ from that of the other nodes.',
+      '`commitIndex` marks the entries that are final, so it must not go back. If it is too high, the follower applies entries that a leader may still replace.',
     'sends-what-is-missing':
-      'A follower that never receives its missing entries stays behind. A write succeeds only if a majority stores it and all entries before it.',
+      'A follower that misses the leader’s heartbeats, entries or commits starts an election, or stays behind.',
     'repairs-logs':
-      'If the leader’s numbers for a follower are wrong, it keeps sending entries that the follower cannot use. The follower never catches up.',
+      'The leader must find where a follower’s log differs, and keep sending from there. Otherwise, the follower stays behind or starts an election.',
     'commits-by-majority':
       'If a majority stores an entry of the leader’s own term, each winner of a higher term needs the vote of one of these nodes. That node refuses a candidate without the entry, so no leader replaces it.',
     'only-its-own-term':

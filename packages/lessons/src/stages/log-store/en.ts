@@ -34,19 +34,18 @@ export const en = {
   },
   prevents: {
     'save-and-restore': 'A node that restarts with other data than it saved can vote twice, or lose entries.',
-    'list-tails': 'Without this rule, a restart can lose an acknowledged entry, or bring a deleted one back.',
-    durable:
-      'Without a sync, a power failure can erase a vote, so the node can vote again, and the term can have two leaders.',
+    'list-tails': 'Without this rule, a restart can fail, lose an acknowledged entry, or bring a deleted one back.',
+    durable: 'If a save resolves before its sync, a power failure can erase a vote or an entry that others rely on.',
     'save-order': 'If an older save overwrites a newer one, the node can return to an old term and vote twice.',
-    'group-commit': 'With one sync per save, the whole cluster handles only as many writes as the disk has syncs.',
-    close: 'A process that ends before its saves have finished can lose them.',
+    'group-commit': 'Without this rule, saves wait too long for the disk, or a save in a group is lost.',
+    close: 'Without this rule, the last saves can be lost, or a log accepts or refuses the wrong saves.',
     'all-or-nothing':
       'Half of a save can leave the old term with a new or cleared vote, so the node can vote twice in the old term.',
     'torn-tail':
       'Without this rule, one power failure during a write can leave a node that cannot start, or that starts with wrong data.',
-    'damaged-middle': 'A node that skips damaged data forgets entries on which the other nodes may rely.',
-    'disk-full': 'If a failed save looks successful, the node acknowledges data that it does not have.',
-    'large-log': 'If each save costs more as the log grows, the cluster becomes slower every day.',
+    'damaged-middle': 'A node that uses, skips or overwrites damaged data can lose entries that others rely on.',
+    'disk-full': 'Without this rule, a full disk loses acknowledged data, or leaves a log that does not open.',
+    'large-log': 'Without this rule, a node becomes slower as its log grows, or restores a long log wrongly.',
     'crash-again': 'Without this rule, a second crash can remove data that the node has already used.',
   },
 };

@@ -45,18 +45,16 @@ export const en = {
     },
   },
   prevents: {
-    'current-members':
-      'A node that ignores the latest configuration in its log can be two changes behind, so a term can have two leaders.',
+    'current-members': 'A node with the wrong configuration counts the wrong majority, so a term can have two leaders.',
     'one-at-a-time':
-      'A change at the wrong moment can give two majorities without a common node, which commit different writes.',
+      'A wrong change can split the majority, block the cluster or undo a newer change, and a missing change replaces no failed node.',
     'own-term-first':
-      'Without this rule, the changes of two leaders combine, and the earlier leader can overwrite a committed entry.',
+      'If a change comes too early, the earlier leader can overwrite a committed entry, and if it never comes, no failed node is replaced.',
     'learners-first':
-      'A voter with an empty log can block all writes, and a learner that never votes replaces no failed node.',
+      'A new node needs the log first, and then a safe change that makes it a voter, or else it can block writes, split the majority or never vote.',
     'majority-of-voters':
-      'If an entry is committed without a majority of the voters, Raft no longer guarantees that the next leader has it.',
-    'removed-leader':
-      'Without this rule, a removed node keeps leading, or the cluster is left without a node that can win.',
+      'With a wrong majority, the next leader can miss a committed entry, or writes wait needlessly.',
+    'removed-leader': 'Without this rule, a removed node disturbs the voters, or the cluster is left without a leader.',
     'disruptive-servers':
       'Without this rule, a removed node deposes each new leader, or a real failure leads to no election.',
     'random-faults': 'Servers are often replaced during failures, so a change must be safe together with any fault.',

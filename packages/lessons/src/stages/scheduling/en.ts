@@ -32,15 +32,15 @@ export const en = {
   },
   prevents: {
     'bin-packing': 'Without this rule, machines are overloaded, or all are half full and a large task fits nowhere.',
-    affinity:
-      'The penalty makes it less likely, but not impossible, that all tasks of a job run on one machine, whose failure would stop the job.',
+    affinity: 'With a wrong score, tasks more often miss their preferred machines, or all run on one that can fail.',
     'few-candidates':
       'Scoring all machines of a large cluster is slow, and counting full machines as candidates leaves tasks waiting although there is room.',
     'one-pass': 'Without this rule, important tasks wait, or the free resources are wrong and machines are overloaded.',
     'optimistic-commit':
       'A wrong start overloads a machine or wastes room on half of a job, and a wrong list of rejections delays or loses tasks.',
-    preemption: 'A needless eviction wastes work, and two tasks with the same priority could evict each other forever.',
+    preemption: 'A wrong eviction wastes work or stops an important task, and a missing one leaves a task waiting.',
     'batch-sampling': 'A job ends with its slowest task, so one long queue delays all of it.',
-    'late-binding': 'Without this rule, a worker stays idle while tasks wait, or an old job never gets its turn.',
+    'late-binding':
+      'Without this rule, a worker stays idle while tasks wait, a task is lost, or an old job waits too long.',
   },
 };

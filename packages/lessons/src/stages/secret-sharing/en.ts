@@ -28,10 +28,10 @@ export const en = {
     bytes: 'With other arithmetic than Vault’s, its shares give a wrong key, without any error.',
     polynomials: 'A wrong value means that the shares do not recover the key.',
     'split-and-combine': 'After the split, the key is deleted, so wrong shares can lose it forever.',
-    limits: 'Without this rule, a bad request reveals the secret, loses it, or returns a wrong one without an error.',
+    limits:
+      'Without this rule, a valid request fails, or a bad one reveals the secret, loses it or returns a wrong one.',
     'perfect-secrecy': 'Without this rule, a thief with too few shares still learns something about the key.',
-    refresh:
-      'A stolen share does not combine with refreshed shares, but old shares still work with each other, so every holder must destroy the old share.',
+    refresh: 'A wrong refresh can lose the secret, or let a stolen share combine with the new shares.',
     slip39: 'Without this rule, your code cannot recover shares that another program has made.',
   },
 };

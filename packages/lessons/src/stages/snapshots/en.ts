@@ -35,15 +35,14 @@ export const en = {
     },
   },
   prevents: {
-    content: 'The removed entries are gone, so the cluster loses everything that the snapshot leaves out.',
+    content: 'Without a snapshot the log grows forever, and whatever a snapshot leaves out is lost.',
     'last-included':
       'With a wrong last entry, a node skips writes, applies them twice, or refuses the leader’s next entries.',
-    compaction: 'Entries after the snapshot may be committed, so removing them can lose writes.',
+    compaction: 'Without this rule, the log grows forever, or a node loses entries that no saved snapshot contains.',
     restart: 'Without this rule, a restarted node loses the keys of its snapshot, or applies the wrong entries.',
-    install:
-      'Without this rule, a follower that was away never catches up, drops committed entries, or keeps wrong ones.',
-    'outdated-snapshot': 'An old snapshot would remove entries and data that the node has received since.',
-    chunks: 'One repeated or missing part gives the follower other data than the leader has, or stops the transfer.',
+    install: 'Without this rule, a follower never catches up, or ends with other entries or data than the leader.',
+    'outdated-snapshot': 'Without this rule, an old snapshot replaces newer data, or an old leader keeps its power.',
+    chunks: 'Without this rule, a transfer never ends, or the follower ends with other data than the leader.',
     'random-faults': 'A mistake that needs several faults can still lose data in a cluster that runs for months.',
   },
 };
