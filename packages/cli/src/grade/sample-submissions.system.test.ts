@@ -18,7 +18,7 @@ test.for([
   ['07-json-dump', /header, `snapshot`, contains all parts.*Send the header without `chunks`/],
   ['07-lastlog', /applied the entries up to 5.*`lastIndex` is 18.*never applied/],
   ['07-took-for-installed', /n1 installed the leader’s snapshot.*61 const received/],
-  ['08-noownterm', /overwrite a committed entry.*lines of onChangeMembers.*function mayChange/],
+  ['08-noownterm', /overwrite committed entries.*lines of onChangeMembers.*function mayChange/],
   ['11-samerandom', /one share reveals their XOR: for "test"/],
   ['12-equalprio', /evict each other forever.*t\.priority <= task\.priority/],
 ] as const)('the report of %s names its mistake', async ([name, expected]) => {

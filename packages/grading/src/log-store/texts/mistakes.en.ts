@@ -196,7 +196,7 @@ export const mistakes = {
   }),
   'resolved-save-lost': (values: Difference & { save: number; wasSynced?: boolean }) => ({
     found: `Save ${values.save} resolved. Later, the process crashed and restarted. \`open\` returned ${dataWith(values.path, values.found)}.`,
-    expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.`,
+    expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.${values.path.includes('votedFor') ? ' Otherwise, a crash can erase a vote, so the node can vote again, and the term can have two leaders.' : ''}`,
     ...(values.wasSynced
       ? {
           hint: `${printRecords} Is save ${values.save} still in the store after the crash? If so, why does \`open\` not return it?`,

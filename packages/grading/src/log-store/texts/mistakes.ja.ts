@@ -186,7 +186,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   }),
   'resolved-save-lost': (values) => ({
     found: `save ${values.save} が成功しました。その後、プロセスがクラッシュして再起動しました。\`open\` は${dataWith(values.path, values.found)}を返しました。`,
-    expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。`,
+    expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。${values.path.includes('votedFor') ? 'そうしないと、クラッシュで投票が消えてノードがもう一度投票でき、1 つのタームに 2 台のリーダーが生まれかねません。' : ''}`,
     hint: values.wasSynced
       ? `${printRecords}クラッシュの後も、save ${values.save} はストアに残っていますか。残っているなら、\`open\` がそれを返さないのはなぜですか。`
       : 'この save を書くバッチの第 2 引数に、`{ sync: true }` を渡していますか。`save` は、必ずそのバッチを待っていますか。',

@@ -174,7 +174,7 @@ export const mistakes = {
   }),
   'evicts-an-important-task': (v: Values.Preemption & { task: string; own: number }) => ({
     found: preemption(v),
-    expected: `${v.task} keeps running, because its priority is ${v.own}. t1 may evict only tasks with a priority below ${v.priority}.`,
+    expected: `${v.task} keeps running, because its priority is ${v.own}. t1 may evict only tasks with a priority below ${v.priority}. Otherwise, two tasks could evict each other forever.`,
     hint: 'Which comparison selects the tasks that may be evicted? What does it return for equal priorities?',
     suspect: 'preempt',
   }),
