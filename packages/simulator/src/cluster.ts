@@ -4,7 +4,6 @@ import {
   applySaves,
   type Call,
   copyPlainData,
-  type Millis,
   runHandler,
   type Shape,
   type TimerChange,
@@ -12,7 +11,7 @@ import {
   type TurnEvent,
 } from '@weekend/protocol';
 import { attachCalls, nextCallNumber } from '@weekend/protocol/execution';
-import { micros, microsNotBefore, millis } from './clock.ts';
+import { microsNotBefore, millis } from './clock.ts';
 import { toTracedMessage } from './message-network.ts';
 import type { Node, Timer } from './node.ts';
 import type { Packet } from './packet.ts';
@@ -99,12 +98,9 @@ export class Cluster<S extends Shape> {
     this.#turn(node, { kind: 'timer', timer: name }, event);
   }
 
-  crash(node: Node<S>, restartAfter: Millis | undefined, lost: { unsaved?: number; unsent?: number } = {}): void {
+  crash(node: Node<S>, lost: { unsaved?: number; unsent?: number } = {}): void {
     node.forget();
     this.#timeline.record?.({ kind: 'crash' as const, node: node.address, ...lost });
-    if (restartAfter === undefined) return;
-    const at = millis(this.#timeline.now) + restartAfter;
-    this.#timeline.queue.add(micros(at), { at, kind: 'restart', node: node.address });
   }
 
   #turn(node: Node<S>, call: Call<S>, event: TurnEvent<S> | undefined): void {
@@ -145,26 +141,24 @@ export class Cluster<S extends Shape> {
   /** Returns whether the node is still running. */
   #save(node: Node<S>, { saves, sends }: Turn<S>): boolean {
     if (saves.length === 0) return true;
-    const before = node.reachCrashPoint('before', 'save');
-    if (before) {
-      this.crash(node, before.restartAfter, { unsaved: saves.length, unsent: sends.length });
+    if (node.reachCrashPoint('before', 'save')) {
+      this.crash(node, { unsaved: saves.length, unsent: sends.length });
       return false;
     }
     applySaves(node.disk, saves);
     for (const changes of saves)
       this.#timeline.record?.({ kind: 'save' as const, node: node.address, changes: copyPlainData(changes) });
-    const after = node.reachCrashPoint('after', 'save');
-    if (after) this.crash(node, after.restartAfter, { unsent: sends.length });
-    return after === undefined;
+    const crashes = node.reachCrashPoint('after', 'save');
+    if (crashes) this.crash(node, { unsent: sends.length });
+    return !crashes;
   }
 
   /** Returns whether the node is still running. */
   #send(node: Node<S>, { sends }: Turn<S>): boolean {
     let unsent = sends.length;
     for (const { to, message } of sends) {
-      const before = node.reachCrashPoint('before', 'send');
-      if (before) {
-        this.crash(node, before.restartAfter, { unsent });
+      if (node.reachCrashPoint('before', 'send')) {
+        this.crash(node, { unsent });
         return false;
       }
       const packet = this.#parts.post.createPacket(node.address, to, message);
@@ -172,9 +166,8 @@ export class Cluster<S extends Shape> {
       unsent--;
       this.#timeline.record?.({ kind: 'send' as const, ...toTracedMessage(packet) });
       this.#parts.post.send(packet);
-      const after = node.reachCrashPoint('after', 'send');
-      if (after) {
-        this.crash(node, after.restartAfter, { unsent });
+      if (node.reachCrashPoint('after', 'send')) {
+        this.crash(node, { unsent });
         return false;
       }
     }

@@ -64,9 +64,9 @@ export class FaultInjector<S extends Shape> {
     this.#timeline.record?.({ kind: 'partition', groups });
   }
 
-  #crash(node: Node<S>, { aim, restartAfter }: Crash): void {
-    if (aim) node.aims.push({ aim, left: aim.nth, restartAfter });
-    else if (node.state !== undefined) this.#cluster.crash(node, restartAfter);
+  #crash(node: Node<S>, { aim }: Crash): void {
+    if (aim) node.aims.push({ aim, left: aim.nth });
+    else if (node.state !== undefined) this.#cluster.crash(node);
   }
 
   #restart(node: Node<S>): void {

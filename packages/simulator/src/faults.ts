@@ -25,8 +25,6 @@ export interface Crash {
   node: Address;
   /** The point at which the node crashes. Default: at once. */
   aim?: CrashPoint;
-  /** The time from the crash to the restart. By default, the node stays stopped. */
-  restartAfter?: Millis;
 }
 
 /**

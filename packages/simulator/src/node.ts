@@ -73,13 +73,13 @@ export class Node<S extends Shape> {
     for (const timer of this.timers.values()) timer.armed = false;
   }
 
-  /** Returns the planned crash for this point, if there is one. */
-  reachCrashPoint(when: CrashPoint['when'], what: CrashPoint['what']): Pending | undefined {
-    if (this.aims.length === 0) return undefined;
+  /** Returns whether a planned crash happens at this point. */
+  reachCrashPoint(when: CrashPoint['when'], what: CrashPoint['what']): boolean {
+    if (this.aims.length === 0) return false;
     const counting = this.aims.filter(({ aim }) => aim.when === when && aim.what === what);
     for (const pending of counting) pending.left--;
     this.aims = this.aims.filter(({ left }) => left > 0);
-    return counting.find(({ left }) => left === 0);
+    return counting.some(({ left }) => left === 0);
   }
 }
 
@@ -112,7 +112,6 @@ interface Pending {
   aim: CrashPoint;
   /** The number of saves or sends until the crash, including the one at which the node crashes. */
   left: number;
-  restartAfter: Millis | undefined;
 }
 
 export class Timer<S extends Shape> {
