@@ -3,8 +3,8 @@
  * binary heap.
  */
 export class Queue<Item> {
-  #at = new Float64Array(64);
-  #order = new Float64Array(64);
+  #at: number[] = [];
+  #order: number[] = [];
   #items: Item[] = [];
   #addedCount = 0;
 
@@ -36,7 +36,6 @@ export class Queue<Item> {
     const order = this.#addedCount++;
     let index = this.#items.length;
     this.#items.push(item);
-    if (index === this.#at.length) this.#grow();
     while (index > 0) {
       const parent = (index - 1) >> 1;
       // A new item stays behind items with the same time.
@@ -81,14 +80,5 @@ export class Queue<Item> {
     this.#at[index] = at;
     this.#order[index] = order;
     this.#items[index] = item;
-  }
-
-  #grow(): void {
-    const at = new Float64Array(this.#at.length * 2);
-    const order = new Float64Array(this.#at.length * 2);
-    at.set(this.#at);
-    order.set(this.#order);
-    this.#at = at;
-    this.#order = order;
   }
 }
