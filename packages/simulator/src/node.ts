@@ -52,7 +52,7 @@ export class Node<S extends Shape> {
     fork.state = copyPlainData(this.state);
     fork.paused = this.paused;
     fork.aims = this.aims.map((pending) => ({ ...pending }));
-    for (const timer of this.timers.values()) timer.copyTo(fork.timer(timer.name));
+    for (const timer of this.timers.values()) Object.assign(fork.timer(timer.name), timer, { node: fork });
     return fork;
   }
 
@@ -137,15 +137,5 @@ export class Timer<S extends Shape> {
   constructor(node: Node<S>, name: S['Timer']) {
     this.node = node;
     this.name = name;
-  }
-
-  copyTo(twin: Timer<S>): void {
-    twin.armed = this.armed;
-    twin.setAt = this.setAt;
-    twin.min = this.min;
-    twin.max = this.max;
-    twin.dueByClock = this.dueByClock;
-    twin.due = this.due;
-    twin.queuedAt = this.queuedAt;
   }
 }
