@@ -2,69 +2,52 @@
 import type { Address } from '@weekend/protocol';
 
 export class Links {
-  readonly #indices: ReadonlyMap<Address, number>;
-  readonly #cut: Uint8Array;
-  /** Whether all links work. This common case is checked first. */
-  #isFullyConnected = true;
+  /** For each node, the nodes to which it cannot send. */
+  readonly #cut: ReadonlyMap<Address, Set<Address>>;
 
-  constructor(cluster: readonly Address[]) {
-    this.#indices = new Map(cluster.map((address, index) => [address, index]));
-    this.#cut = new Uint8Array(cluster.length ** 2);
+  constructor(cluster: readonly Address[], earlier?: ReadonlyMap<Address, Set<Address>>) {
+    this.#cut = new Map(cluster.map((address) => [address, new Set(earlier?.get(address))]));
   }
 
   fork(): Links {
-    const fork = new Links([...this.#indices.keys()]);
-    fork.#cut.set(this.#cut);
-    fork.#isFullyConnected = this.#isFullyConnected;
-    return fork;
+    return new Links([...this.#cut.keys()], this.#cut);
   }
 
   /** Links from and to addresses outside the cluster are never cut. */
   isCut(from: Address, to: Address): boolean {
-    if (this.#isFullyConnected) return false;
-    const index = this.#linkIndex(from, to);
-    return index !== undefined && this.#cut[index] === 1;
+    return this.#cut.get(from)?.has(to) ?? false;
   }
 
   cut(from: Address, to: Address): void {
-    this.#set(from, to, 1);
+    this.#set(from, to, true);
   }
 
   join(from: Address, to: Address): void {
-    this.#set(from, to, 0);
+    this.#set(from, to, false);
   }
 
   /** Cuts exactly the links between groups. Nodes that are not listed form one more group. Returns all groups. */
   partition(named: readonly (readonly Address[])[]): Address[][] {
-    const rest = [...this.#indices.keys()].filter((address) => !named.some((group) => group.includes(address)));
+    const rest = [...this.#cut.keys()].filter((address) => !named.some((group) => group.includes(address)));
     const groups = [...named, rest].filter((group) => group.length > 0).map((group) => [...group]);
-    const unknownNodes = groups.flat().filter((address) => !this.#indices.has(address));
+    const unknownNodes = groups.flat().filter((address) => !this.#cut.has(address));
     if (unknownNodes.length > 0)
       throw new RangeError(`Cannot partition: ${unknownNodes.join(', ')} is not in the cluster`);
     const groupOf = (address: Address) => groups.findIndex((group) => group.includes(address));
-    for (const from of this.#indices.keys())
-      for (const to of this.#indices.keys()) this.#set(from, to, groupOf(from) === groupOf(to) ? 0 : 1);
+    for (const from of this.#cut.keys())
+      for (const to of this.#cut.keys()) this.#set(from, to, groupOf(from) !== groupOf(to));
     return groups;
   }
 
   heal(): void {
-    this.#cut.fill(0);
-    this.#isFullyConnected = true;
+    for (const receivers of this.#cut.values()) receivers.clear();
   }
 
-  #linkIndex(from: Address, to: Address): number | undefined {
-    const row = this.#indices.get(from);
-    const column = this.#indices.get(to);
-    return row === undefined || column === undefined ? undefined : row * this.#indices.size + column;
-  }
-
-  #set(from: Address, to: Address, cut: 0 | 1): void {
-    const index = this.#linkIndex(from, to);
-    if (index === undefined)
-      throw new RangeError(
-        `Cannot cut or join ${from} -> ${to}: the cluster is ${[...this.#indices.keys()].join(', ')}`,
-      );
-    this.#cut[index] = cut;
-    this.#isFullyConnected = false;
+  #set(from: Address, to: Address, isCut: boolean): void {
+    const receivers = this.#cut.get(from);
+    if (!receivers || !this.#cut.has(to))
+      throw new RangeError(`Cannot cut or join ${from} -> ${to}: the cluster is ${[...this.#cut.keys()].join(', ')}`);
+    if (isCut) receivers.add(to);
+    else receivers.delete(to);
   }
 }
