@@ -77,14 +77,10 @@ function randomOutage(
 ): Fault[] {
   switch (sort) {
     case 'crash':
-      return [
-        { at, kind: 'crash', node },
-        { at: end, kind: 'restart', node },
-      ];
     case 'aimed crash':
       // The restart also cancels a crash that has not happened yet, so that no node is down longer than planned.
       return [
-        { at, kind: 'crash', node, aim: randomCrashPoint(random) },
+        { at, kind: 'crash', node, ...(sort === 'aimed crash' && { aim: randomCrashPoint(random) }) },
         { at: end, kind: 'restart', node },
       ];
     case 'pause':
