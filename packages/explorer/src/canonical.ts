@@ -74,16 +74,6 @@ function textOfFields(fields: Fields, depth: number): string | undefined {
   return `${text}}`;
 }
 
-/** Returns whether two values have the same canonical text. Much faster than comparing the texts. */
-export function isEqual(a: unknown, b: unknown): boolean {
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
-  if (Array.isArray(a) || Array.isArray(b))
-    return Array.isArray(a) && Array.isArray(b) && a.length === b.length && a.every((item, i) => isEqual(item, b[i]));
-  for (const key in a) if (!isEqual((a as Fields)[key], (b as Fields)[key])) return false;
-  for (const key in b) if ((b as Fields)[key] !== undefined && (a as Fields)[key] === undefined) return false;
-  return true;
-}
-
 /** Returns a copy with the keys of all objects in reverse order. Arrays keep their order. */
 export function reverseKeys<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;

@@ -26,7 +26,7 @@ function isPlainLeaf(value: unknown): boolean {
     : typeof value === 'string' || typeof value === 'boolean' || value === null;
 }
 
-/** Compares two values of plain data. */
+/** Compares two values of plain data. A field that is undefined counts as missing. */
 export function isEqual(a: unknown, b: unknown): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return a === b;
   if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b) && areEqualLists(a, b);
@@ -38,7 +38,6 @@ function areEqualLists(a: readonly unknown[], b: readonly unknown[]): boolean {
 }
 
 function areEqualFields(a: Fields, b: Fields): boolean {
-  const names = keys(a);
-  for (const key of names) if (!isEqual(a[key], b[key])) return false;
-  return names.length === keys(b).length;
+  for (const key of keys(a)) if (!isEqual(a[key], b[key])) return false;
+  return keys(b).every((key) => b[key] === undefined || a[key] !== undefined);
 }

@@ -1,8 +1,8 @@
 /** Removes the steps that a failing trial does not need, and records its trace. */
 import type { Shape } from '@weekend/protocol';
+import { isEqual } from '@weekend/protocol/internal/fast-checks';
 import type { Packet } from '@weekend/simulator';
 import { minimizeList } from '@weekend/simulator/shrink';
-import { isEqual } from '../canonical.ts';
 import type { Driver, Step } from './driver.ts';
 import type { Failure, Model } from './model.ts';
 import { runTrial, type Trial, type TrialResult } from './trial.ts';

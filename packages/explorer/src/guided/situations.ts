@@ -2,8 +2,9 @@
  * Counts how often the runs reach each situation. A situation is how one field of the state compares between the nodes, such as
  * "two nodes have accepted different values, and the third has none". It also says which fields of `past` have changed.
  */
+
+import { isEqual } from '@weekend/protocol/internal/fast-checks';
 import type { Random } from '@weekend/simulator';
-import { isEqual } from '../canonical.ts';
 import { cached } from '../store.ts';
 import type { Driver } from './driver.ts';
 
