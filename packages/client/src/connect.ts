@@ -2,7 +2,6 @@
 import type { Pair as RaftPair, ReadMode, Write } from '@weekend/raft';
 import { urlOf } from './connection.ts';
 import { ConnectionPool } from './connection-pool.ts';
-import { createDeferred } from './deferred.ts';
 import { RequestFailed } from './errors.ts';
 import { RetryingClient, type WriteResult } from './retrying-client.ts';
 
@@ -94,16 +93,14 @@ export async function connect({ nodes, timeout = 10_000 }: ClientOptions): Promi
   };
 }
 
-async function waitForFirstNode(connectionPool: ConnectionPool, timeout: number): Promise<void> {
-  const { promise: timedOut, reject } = createDeferred<never>();
-  const timer = setTimeout(() => {
-    reject(
-      new RequestFailed(
-        `Cannot connect: no node was reached within ${timeout} ms (${connectionPool.unreachableNodes})`,
-      ),
-    );
-  }, timeout);
-  await Promise.race([connectionPool.opened, timedOut]).finally(() => clearTimeout(timer));
+function waitForFirstNode(connectionPool: ConnectionPool, timeout: number): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => {
+      const message = `Cannot connect: no node was reached within ${timeout} ms (${connectionPool.unreachableNodes})`;
+      reject(new RequestFailed(message));
+    }, timeout);
+    void connectionPool.opened.then(resolve).finally(() => clearTimeout(timer));
+  });
 }
 
 /** Converts a value to the form in which the cluster stores it: a text with one character per byte (Latin-1). */

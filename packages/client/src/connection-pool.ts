@@ -1,7 +1,6 @@
 /** A client's connections to all known nodes. Remembers which node is the leader. */
 import type { Reply, Request, RequestId } from '@weekend/raft';
 import { Connection } from './connection.ts';
-import { createDeferred } from './deferred.ts';
 
 export interface ConnectionPoolOptions {
   nodes: readonly string[];
@@ -12,18 +11,21 @@ export interface ConnectionPoolOptions {
 }
 
 export class ConnectionPool {
+  /** Resolves when any node was reached for the first time. */
+  readonly opened: Promise<void>;
   readonly #connections: readonly Connection[];
   readonly #onLeader: (leader: string | null) => void;
-  readonly #firstConnection = createDeferred<void>();
   #lastUsed = 0;
 
   constructor({ nodes, onReply, onRefused, onLost, onLeader }: ConnectionPoolOptions) {
     this.#onLeader = onLeader;
+    let onOpened: () => void;
+    this.opened = new Promise((resolve) => (onOpened = resolve));
     const events = {
       onReply,
       onRefused,
       onLeaderInfo: () => {
-        this.#firstConnection.resolve();
+        onOpened();
         this.#reportLeader();
       },
       onLost: (connection: Connection) => {
@@ -32,11 +34,6 @@ export class ConnectionPool {
       },
     };
     this.#connections = nodes.map((node) => new Connection({ node, ...events }));
-  }
-
-  /** Resolves when any node was reached for the first time. */
-  get opened(): Promise<void> {
-    return this.#firstConnection.promise;
   }
 
   /** Lists the nodes that cannot be reached, each with the reason. */
