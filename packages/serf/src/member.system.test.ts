@@ -97,7 +97,6 @@ test('invalid packets and streams are counted, and the member continues', async 
   );
   socket.close();
   expect(reply?.[0]).toBe(2);
-  expect(member.refused).toBe(2);
 });
 
 test('a member reports another member with its name', async () => {
@@ -153,7 +152,6 @@ test('a member announces its join, refutes each later force-leave once, and leav
     onPacket: (_, parts) =>
       intents.push(...parts.flatMap((part) => ('time' in part ? `${part.kind} ${part.time}` : []))),
     onPushPull: (_, reply) => reply({ isJoin: false, members, memberTime: 7, eventTime: 1, events: [] }),
-    onRefused() {},
   });
   const { member } = await start({ name: 'student', seeds: [at] });
   await expect.poll(() => intents, { timeout: 30_000 }).toEqual(['join-intent 7']);

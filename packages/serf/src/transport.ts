@@ -13,8 +13,6 @@ export interface Receiver {
   onPacket(from: HostPort, parts: WireMessage[]): void;
   /** A member sent its state. `reply` sends this node's state back. */
   onPushPull(state: PushPull, reply: (state: PushPull) => void): void;
-  /** A packet or a stream was refused. */
-  onRefused(from: HostPort, reason: string): void;
 }
 
 const streamTimeout = 10_000;
@@ -82,19 +80,17 @@ export class Transport {
   #receive(packet: Uint8Array, from: HostPort): void {
     try {
       this.#receiver?.onPacket(from, decodePacket(packet, this.#key));
-    } catch (error) {
-      this.#refuse(from, error);
+    } catch {
+      // Ignores an invalid packet, as if it were lost.
     }
   }
 
   async #accept(socket: Socket): Promise<void> {
-    const from = { host: socket.remoteAddress ?? '', port: socket.remotePort ?? 0 };
     try {
       const state = await this.#read(socket);
       this.#receiver?.onPushPull(state, (own) => socket.end(encodePushPull(own, this.#key)));
     } catch (error) {
       socket.end(encodeRefusal((error as Error).message, this.#key), () => socket.destroy());
-      this.#refuse(from, error);
     }
   }
 
@@ -119,10 +115,6 @@ export class Transport {
         reject(new MalformedPacket('the stream ended too early'));
       });
     });
-  }
-
-  #refuse(from: HostPort, error: unknown): void {
-    this.#receiver?.onRefused(from, (error as Error).message);
   }
 }
 
