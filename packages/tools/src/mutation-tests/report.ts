@@ -2,6 +2,7 @@
 import { styleText } from 'node:util';
 import type { FailureReport } from '@weekend/grading';
 import type { ThreadOutcome } from '@weekend/grading/grading-thread';
+import { alignColumns } from '@weekend/system/terminal/text';
 import type { GeneratedMutantsReport } from './generated-mutants.ts';
 import { isFound } from './job.ts';
 import { findKillingFailure, formatReason, type KnownSolutions, type MutantRun } from './known-solutions.ts';
@@ -91,14 +92,7 @@ function table(rows: readonly MilestoneRow[]): string[] {
     row.medianMs.toFixed(0),
     ...(isWhole ? [orNone(row.finds ?? 0), orNone(row.findsAlone ?? 0)] : []),
   ]);
-  const widths = head.map((_, i) => Math.max(...[head, ...lines].map((line) => line[i]?.length ?? 0)));
-  return [head, ...lines].map((line) =>
-    line.reduce(
-      (message, cell, i) =>
-        i === 0 ? `  ${cell.padEnd(widths[0] ?? 0)}` : `${message}  ${cell.padStart(widths[i] ?? 0)}`,
-      '',
-    ),
-  );
+  return alignColumns([head, ...lines], { hasNumbers: true }).map((line) => `  ${line}`);
 }
 
 const orNone = (count: number): string => (count === 0 ? '·' : String(count));
