@@ -34,13 +34,10 @@ interface Laptop extends SeatRequest {
   announced?: string;
 }
 
-/** `line` is the last committed line. */
-type SeatView = NodeView & { line: string };
-
 export interface TableView {
   table: number;
   /** The nodes of the round. Empty before the first start, and when all of its laptops have left. `view` is missing while the laptop is away. */
-  seats: { node: string; publicKey: string | null; name: string; isCut: boolean; view: SeatView | undefined }[];
+  seats: { node: string; publicKey: string | null; name: string; isCut: boolean; view: NodeView | undefined }[];
   /** The node that leads. Missing if there is none, or only an old leader. */
   leader: string | undefined;
   /** The names of the connected students who are not in the round. */
@@ -142,9 +139,8 @@ export class Tables {
         const publicKeys = this.#isRunning(table) ? (this.#rounds.of(table)?.publicKeys ?? []) : [];
         const seats = publicKeys.map((publicKey, i) => {
           const view = laptops.find((laptop) => laptop.publicKey === publicKey)?.view;
-          const line = view?.lines.findLast(({ index }) => index <= view.commitIndex)?.text ?? '';
           const isCut = this.#cut.has(publicKey);
-          return { node: nodeId(i), publicKey, name: nameOf(publicKey), isCut, view: view && { ...view, line } };
+          return { node: nodeId(i), publicKey, name: nameOf(publicKey), isCut, view };
         });
         const waiting = laptops.filter((laptop) => !this.#nodeOf(laptop)).map(({ publicKey }) => nameOf(publicKey));
         return { table, seats, leader: findLeader(seats), waiting, missing: this.#countMissing(table) };
