@@ -16,11 +16,6 @@ export type RegisterInput = { readonly key?: string } & (
 /** A read returns the value, a write returns `null`, and a compare-and-set returns whether it changed the value. */
 export type RegisterOutput = Value;
 
-/** Returns the model of a register that first contains `initial`. */
-export function register(initial: Value): Model<Value, RegisterInput, RegisterOutput> {
-  return { ...registerModel, initial };
-}
-
 export const registerModel: Model<Value, RegisterInput, RegisterOutput> = {
   name: 'register',
   initial: null,
