@@ -54,22 +54,20 @@ function completedIndices<State, Input, Output>(
   model: Model<State, Input, Output>,
 ): number[] {
   const indices: number[] = [];
-  let sorted = true;
-  let before = Number.NEGATIVE_INFINITY;
   for (let index = 0; index < history.length; index++) {
     const operation = history[index] as Operation<Input, Output>;
     const { kind } = operation.completion;
     if (!(operation.call <= deadline(operation))) throw new RangeError(describeInvalidTimes(operation, index));
     if (kind === 'fail' || (kind === 'info' && model.readOnly?.(operation.input, undefined) === true)) continue;
-    sorted &&= operation.call >= before;
-    before = operation.call;
     indices.push(index);
   }
-  return sorted ? indices : indices.sort((a, b) => callOf(history, a) - callOf(history, b) || a - b);
+  return sortByCall(history, indices);
 }
 
-function callOf(history: History<unknown, unknown>, index: number): number {
-  return (history[index] as Operation<unknown, unknown>).call;
+/** Sorts positions in the history by the time of the call. With equal times, the lower position comes first. */
+export function sortByCall(history: History<unknown, unknown>, indices: number[]): number[] {
+  const callOf = (index: number): number => (history[index] as Operation<unknown, unknown>).call;
+  return indices.sort((a, b) => callOf(a) - callOf(b) || a - b);
 }
 
 function describeInvalidTimes(operation: Operation<unknown, unknown>, index: number): string {

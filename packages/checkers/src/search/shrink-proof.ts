@@ -16,7 +16,7 @@ import { maxListedOperations } from '../display/format.ts';
 import { deadline, type History, type Operation, output } from '../history.ts';
 import type { Model } from '../models/model.ts';
 import type { Limit } from '../verdict.ts';
-import type { Part } from './part.ts';
+import { type Part, sortByCall } from './part.ts';
 
 /**
  * The limits for all attempts together (`steps`) and for each one (`bytes`). When the steps are used up, the current
@@ -121,10 +121,9 @@ function withUnknownOutcomes(
 ): Part {
   const removedSet = new Set(removed);
   const uncertainWrites = removed.filter((index) => !isReadOnly(index));
-  const callOf = (index: number): number => history[index]?.call ?? 0;
   return {
     ...part,
     required: part.required.filter((index) => !removedSet.has(index)),
-    optional: [...part.optional, ...uncertainWrites].sort((a, b) => callOf(a) - callOf(b) || a - b),
+    optional: sortByCall(history, [...part.optional, ...uncertainWrites]),
   };
 }
