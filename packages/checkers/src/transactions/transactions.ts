@@ -94,7 +94,7 @@ function collectWrites(
         line,
         texts.valueWrittenTwice(formatValue(value), name, (transactions[other.transaction] as Transaction).line),
       );
-    const write = { transaction: index, value, isIntermediate: false };
+    const write = { transaction: index, isIntermediate: false };
     writes.set(identity(value), write);
     const before = latest.get(name);
     if (before !== undefined) before.isIntermediate = true;

@@ -8,7 +8,6 @@ import { isSame } from './own-accesses.ts';
 
 interface Write {
   readonly transaction: number;
-  readonly value: unknown;
   /** Whether the same transaction wrote the key again later. */
   isIntermediate: boolean;
 }

@@ -24,14 +24,14 @@ import { type Budget, budgetExceeded, illegal, limitOf, notApplicable, ok, type 
 import { type Accesses, type Id, initialWrite, nowhere, type Step, toAccesses } from './accesses.ts';
 import { type Causality, causality, shortestChain } from './causality.ts';
 
-export type SessionGuarantee = 'read your writes' | 'monotonic reads' | 'monotonic writes' | 'writes follow reads';
+export type SessionGuarantee = (typeof sessionGuarantees)[number];
 
 export const sessionGuarantees = [
   'read your writes',
   'monotonic reads',
   'monotonic writes',
   'writes follow reads',
-] as const satisfies readonly SessionGuarantee[];
+] as const;
 
 export function session<State, Input, Output>(
   history: History<Input, Output>,
