@@ -48,8 +48,7 @@ export function stepAfterKey({ name, ctrl }: Key, index: number, stepCount: numb
 }
 
 export function renderStep(steps: readonly Step<Shape>[], index: number, lastLines: readonly string[]): string[] {
-  const step = steps[index];
-  if (!step) return [t('walk-nothing')];
+  const step = steps[index] as Step<Shape>;
   const before = steps
     .slice(Math.max(0, index - previousSteps), index)
     .map(({ text }) => colorize('dim', `       ${text}`));
