@@ -33,12 +33,9 @@ export class FaultInjector<S extends Shape> {
         this.#resume(this.#cluster.node(fault.node));
         break;
       case 'cut':
-        this.#network.links.cut(fault.from, fault.to);
-        this.#timeline.record?.({ kind: 'cut', from: fault.from, to: fault.to });
-        break;
       case 'join':
-        this.#network.links.join(fault.from, fault.to);
-        this.#timeline.record?.({ kind: 'join', from: fault.from, to: fault.to });
+        this.#network.links[fault.kind](fault.from, fault.to);
+        this.#timeline.record?.({ kind: fault.kind, from: fault.from, to: fault.to });
         break;
       case 'partition':
         this.#partition(fault.groups);
