@@ -10,7 +10,6 @@ export interface Bar {
   readonly y: number;
   /** If the outcome of the operation is unknown, the bar has no end and is as wide as its label. */
   readonly width: number;
-  readonly height: number;
   readonly kind: 'ok' | 'info' | 'fail';
   readonly label: string;
 }
@@ -19,13 +18,12 @@ export interface Layout {
   readonly bars: readonly Bar[];
   /** The names of the processes, one per row. */
   readonly names: readonly string[];
-  readonly rowHeight: number;
   readonly width: number;
   readonly height: number;
 }
 
-const rowHeight = 40;
-const barHeight = 22;
+export const rowHeight = 40;
+export const barHeight = 22;
 const left = 96;
 const gap = 14;
 const letter = 7.4;
@@ -61,12 +59,11 @@ export function layOut(
       x: start,
       y: row * rowHeight + (rowHeight - barHeight) / 2,
       width: (ends.get(index) as number) - start,
-      height: barHeight,
       kind: operationAt(index).completion.kind,
       label: labels.get(index) as string,
     };
   });
-  return { bars, names, rowHeight, width, height: names.length * rowHeight };
+  return { bars, names, width, height: names.length * rowHeight };
 }
 
 const endOf = (start: number, label: string): number => Math.ceil(start + label.length * letter + 12);

@@ -10,7 +10,7 @@ import type { Model } from '../models/model.ts';
 import { texts } from '../texts/texts.ts';
 import type { Verdict } from '../verdict.ts';
 import { formatCall, formatOperation, maxListedOperations } from './format.ts';
-import { type Bar, type Layout, layOut } from './layout.ts';
+import { type Bar, barHeight, type Layout, layOut, rowHeight } from './layout.ts';
 import { overview } from './overview.ts';
 
 /** The maximum number of labelled operations. */
@@ -104,7 +104,7 @@ function chooseOperations<State, Input, Output>(
   return [...proof, ...context].sort((a, b) => operationAt(a).call - operationAt(b).call);
 }
 
-function rows({ names, rowHeight }: Layout, width: number): string {
+function rows({ names }: Layout, width: number): string {
   return names
     .map((name, row) => {
       const y = row * rowHeight + rowHeight / 2;
@@ -114,12 +114,12 @@ function rows({ names, rowHeight }: Layout, width: number): string {
 }
 
 function renderBar(bar: Bar, proof: readonly number[], fullLabel: string, right: number): string {
-  const { index, x, y, width, height, kind, label } = bar;
+  const { index, x, y, width, kind, label } = bar;
   const nth = proof.indexOf(index);
-  const middle = y + height / 2;
+  const middle = y + barHeight / 2;
   const tail =
     kind === 'info' ? `<line class="tail" x1="${x + width}" x2="${right}" y1="${middle}" y2="${middle}"/>` : '';
   const number = nth < 0 ? '' : `<text class="number" x="${x}" y="${y - 3}">${nth + 1}</text>`;
-  const box = `<rect class="${nth < 0 ? kind : 'proof'}" x="${x}" y="${y}" width="${width}" height="${height}" rx="4"/>`;
+  const box = `<rect class="${nth < 0 ? kind : 'proof'}" x="${x}" y="${y}" width="${width}" height="${barHeight}" rx="4"/>`;
   return `<g><title>${escapeHtml(fullLabel)}</title>${tail}${box}<text x="${x + 6}" y="${y + 15}">${escapeHtml(label)}</text>${number}</g>`;
 }
