@@ -4,8 +4,7 @@ import { createServer } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { GrpcConnection } from './grpc.ts';
-import { lengthPrefixed } from './protobuf.ts';
+import { GrpcConnection, lengthPrefixed } from './grpc.ts';
 
 /** Starts a server that returns each request as its response, and refuses requests to /refuse. */
 async function startEchoServer(): Promise<GrpcConnection> {

@@ -5,7 +5,6 @@
  */
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
-import { concat, lengthPrefixed } from './protobuf.ts';
 
 const preface = Buffer.from('PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n');
 const frameHeader = 9;
@@ -29,7 +28,7 @@ export class GrpcConnection {
   #nextStream = 1;
   #window = firstWindow;
   #uncredited = 0;
-  #waiting: { stream: number; path: string; message: Buffer }[] = [];
+  #waiting: { stream: number; path: string; message: Uint8Array }[] = [];
   #outgoing: Buffer[] = [];
   #scheduled = false;
   #unread: Buffer = Buffer.alloc(0);
@@ -52,7 +51,7 @@ export class GrpcConnection {
   }
 
   /** Sends a request and returns the response. Rejects if the server refuses the call, or if the connection is lost. */
-  call(path: string, message: Buffer): Promise<Buffer> {
+  call(path: string, message: Uint8Array): Promise<Buffer> {
     return new Promise((resolve, fail) => {
       if (this.#socket.destroyed) return fail(new Error(`Cannot call ${path}: the connection is lost`));
       const stream = this.#nextStream;
@@ -89,7 +88,7 @@ export class GrpcConnection {
     this.#scheduled = true;
     setImmediate(() => {
       this.#scheduled = false;
-      this.#socket.write(concat(this.#outgoing));
+      this.#socket.write(Buffer.concat(this.#outgoing));
       this.#outgoing = [];
     });
   }
@@ -127,7 +126,7 @@ export class GrpcConnection {
     if (!call) return;
     this.#calls.delete(stream);
     if (call.answer.length === 0) call.fail(new Error('Cannot call etcd: it rejected the request'));
-    else call.resolve((call.answer.length === 1 ? (call.answer[0] as Buffer) : Buffer.concat(call.answer)).subarray(5));
+    else call.resolve(Buffer.concat(call.answer).subarray(5));
   }
 
   #credit(length: number): void {
@@ -182,6 +181,13 @@ function frame(type: number, flag: number, stream: number, payload: Buffer = Buf
   bytes[4] = flag;
   bytes.writeUInt32BE(stream, 5);
   payload.copy(bytes, frameHeader);
+  return bytes;
+}
+
+/** Adds gRPC's prefix to a message: one byte for "not compressed", and four bytes for the length. */
+export function lengthPrefixed(message: Uint8Array): Buffer {
+  const bytes = Buffer.concat([Buffer.alloc(5), message]);
+  bytes.writeUInt32BE(message.length, 1);
   return bytes;
 }
 
