@@ -1,8 +1,9 @@
 /** Tests the content of the stack file. swarm.docker.system.test.ts tests that Swarm accepts it. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
+import { parseGeneratedFile } from './generated-file.ts';
 import { parseOptions, type StackOptions } from './options.ts';
-import { machinesIn, stackFile } from './stack-file.ts';
+import { stackFile } from './stack-file.ts';
 
 interface StackFile {
   version: string;
@@ -40,7 +41,7 @@ test('each node is one task with its own volume and port, and the others reach i
 test('each node is bound to its machine, and the file records which one', () => {
   const { services } = read(assignments, '3');
   expect(services.node2?.deploy.placement).toEqual({ constraints: ['node.hostname == right'] });
-  expect(machinesIn(text(assignments, '3'))).toEqual(assignments);
+  expect(parseGeneratedFile(text(assignments, '3'))?.machines).toEqual(assignments);
 });
 
 test('without known machines no node is bound, and the file contains a warning', () => {
@@ -52,7 +53,7 @@ test('without known machines no node is bound, and the file contains a warning',
 test.each(['', 'services:', 'services: { a: {} }', 'version: "3"', 'a: [b'])(
   'finds no bound nodes in "%s"',
   (other) => {
-    expect(machinesIn(other)).toEqual({});
+    expect(parseGeneratedFile(other)?.machines).toBeUndefined();
   },
 );
 
