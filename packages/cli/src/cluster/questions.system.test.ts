@@ -45,12 +45,13 @@ test('`down` asks in a terminal even if its output is piped', options, async () 
   expect(await get()).toBe('kept');
 });
 
-test('`down` in a script deletes, and leaves the input to the next command', options, async () => {
-  const { bin, env, folder, home, put } = await startCluster();
+test.for(['y\n', ''])('`down` respects a piped "no", and deletes after the input %j', options, async (input) => {
+  const { bin, env, folder, home, put, get } = await startCluster();
+  const pipe = (text: string) =>
+    spawnSync(process.execPath, [bin, 'cluster', 'down'], { cwd: folder, env, input: text }).status;
   await put();
-  const args = ['-c', '"$0" "$1" cluster down >&2 && cat', process.execPath, bin];
-  const { stdout } = spawnSync('sh', args, { cwd: folder, env, input: 'next line\n', encoding: 'utf8' });
-  expect([stdout, existsSync(home)]).toEqual(['next line\n', false]);
+  expect([pipe('n\n'), pipe('no'), await get()]).toEqual([1, 1, 'kept']);
+  expect([pipe(input), existsSync(home)]).toEqual([0, false]);
 });
 
 test('`down` deletes if its input stays open and silent', options, async () => {
