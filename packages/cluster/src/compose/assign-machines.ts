@@ -4,7 +4,7 @@
 export function assignMachines(
   ids: readonly string[],
   machines: readonly string[],
-  before: Readonly<Record<string, string | undefined>> = {},
+  before: Readonly<Record<string, string>>,
 ): Record<string, string> {
   const assignments: Record<string, string> = {};
   for (const id of ids) if (before[id]) assignments[id] = before[id];

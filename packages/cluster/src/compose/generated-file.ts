@@ -9,9 +9,6 @@ import { escapeDollars, parseYaml, unescapeDollars } from './document.ts';
 
 export const settingsKey = 'x-weekend';
 
-/** The beginning of a placement constraint that names a machine. */
-export const byHostname = 'node.hostname == ';
-
 /** The settings under `x-weekend`. */
 interface Settings {
   /** Lets the generator restore a lost environment file. */
@@ -33,8 +30,6 @@ export interface GeneratedFile extends Settings {
   image: string | undefined;
   basePort: string | undefined;
   subnet: string | undefined;
-  /** The machine of each node that a stack file binds to one. */
-  machines: Record<string, string | undefined>;
 }
 
 /** The parts of the file that are read. After an edit, each part can be missing. */
@@ -50,7 +45,6 @@ interface Service {
   environment?: Record<string, unknown>;
   /** A compose file has `ADDRESS:PUBLISHED:TARGET`, and a stack file has an object. */
   ports?: unknown[];
-  deploy?: { placement?: { constraints?: string[] } };
 }
 
 /** Returns undefined for a text that is invalid, or describes no cluster. */
@@ -76,12 +70,8 @@ export function parseGeneratedFile(text: string): GeneratedFile | undefined {
     image: node.image,
     basePort: isRecord(port) ? toText(port.published) : toText(port)?.split(':').at(-2),
     subnet: toText(file.networks?.cluster?.ipam?.config?.[0]?.subnet),
-    machines: Object.fromEntries(services.map(([name, service]) => [name, readMachine(service)])),
   };
 }
-
-const readMachine = (service: Service | null): string | undefined =>
-  service?.deploy?.placement?.constraints?.find((each) => each.startsWith(byHostname))?.slice(byHostname.length);
 
 function readLineup(service: Service | null): Lineup | undefined {
   const { WEEKEND_STAGES: stages, WEEKEND_STORE: store } = service?.environment ?? {};

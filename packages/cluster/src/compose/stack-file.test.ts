@@ -1,9 +1,8 @@
 /** Tests the content of the stack file. swarm.docker.system.test.ts tests that Swarm accepts it. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseGeneratedFile } from './generated-file.ts';
 import { parseOptions, type StackOptions } from './options.ts';
-import { stackFile } from './stack-file.ts';
+import { machinesIn, stackFile } from './stack-file.ts';
 
 interface StackFile {
   version: string;
@@ -41,7 +40,7 @@ test('each node is one task with its own volume and port, and the others reach i
 test('each node is bound to its machine, and the file records which one', () => {
   const { services } = read(assignments, '3');
   expect(services.node2?.deploy.placement).toEqual({ constraints: ['node.hostname == right'] });
-  expect(parseGeneratedFile(text(assignments, '3'))?.machines).toEqual(assignments);
+  expect(machinesIn(text(assignments, '3'))).toEqual(assignments);
 });
 
 test('without known machines no node is bound, and the file contains a warning', () => {
@@ -53,7 +52,7 @@ test('without known machines no node is bound, and the file contains a warning',
 test.each(['', 'services:', 'services: { a: {} }', 'version: "3"', 'a: [b'])(
   'finds no bound nodes in "%s"',
   (other) => {
-    expect(parseGeneratedFile(other)?.machines).toBeUndefined();
+    expect(machinesIn(other)).toEqual({});
   },
 );
 
