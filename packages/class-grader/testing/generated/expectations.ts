@@ -15,12 +15,8 @@ export function expectGrades(given: Class, outcome: Outcome, expected: Expectati
   for (const student of studentsOf(given)) expectGrade(given, student, outcome, expected);
 }
 
-function expectGrade(
-  given: Class,
-  student: Student,
-  { lines, table = [], exported }: Outcome,
-  { stages, unclear, title }: Expectation,
-): void {
+function expectGrade(given: Class, student: Student, outcome: Outcome, { stages, unclear, title }: Expectation): void {
+  const { lines, table = [], exported } = outcome;
   const [cell, grade] = [cellOf(table, student, title), trueGrade(given, student, stages)];
   const context = `student ${student.id}: expected ${grade}, found "${cell}"\n${lines.join('\n')}`;
   const isOverridden = given.hasRules && student.override !== undefined;
@@ -28,14 +24,15 @@ function expectGrade(
   const about = lines.filter((line) => isAbout(line, student)).join('\n');
   // A learning system gets no row without a grade, and a list keeps its cell.
   const unchanged = given.system === 'list' ? cellOf(exported, student, title) : undefined;
-  const isTrue = grade !== undefined && cell !== '' && Math.abs(Number(cell) - grade) < 0.011;
+  const isTrue =
+    isGrade(cell, grade) || (cell === unchanged && isGrade(findRoundedGrade(student, outcome, title), grade));
   if (handGrade !== '') assert.ok(cell === unchanged || cell?.replace(/\.0+$/, '') === handGrade, context);
   else if (grade === undefined || (!isTrue && unclear?.has(student.id))) {
     assert.equal(cell, unchanged, context);
     assert.match(about, /No grade|without a submission/, `the blank is not listed: ${context}`);
   } else assert.ok(isTrue, context);
   if (!given.system.startsWith('moodle')) return;
-  assert.ok(rowOf(table, student)?.at(-1)?.startsWith(student.comment) ?? true, 'the comment is lost');
+  expectComment(table, student);
   if (student.isDraft && student.channel === 'system' && grade !== undefined && !isOverridden)
     assert.match(about, /draft/, `the draft is not listed: ${context}`);
 }
@@ -44,5 +41,17 @@ export function expectRefusal({ lines, table }: Outcome, wayOut: RegExp): void {
   assert.equal(table, undefined, `a gradebook was written:\n${lines.join('\n')}`);
   assert.match(lines.findLast((line) => line.startsWith('No gradebook')) ?? '', wayOut);
 }
+
+const expectComment = (table: string[][], student: Student): void =>
+  assert.ok(rowOf(table, student)?.at(-1)?.startsWith(student.comment) ?? true, 'the comment is lost');
+
+/** Returns the uploaded grade if the roster rounds it. Such a cell may be the teacher's, so it stays while this grade is true. */
+function findRoundedGrade(student: Student, { uploaded, exported }: Outcome, title?: string): string | undefined {
+  const exact = title === undefined ? uploaded.get(student.id) : undefined;
+  return Number(exact) === Number(cellOf(exported, student)) ? undefined : exact;
+}
+
+const isGrade = (cell: string | undefined, grade: number | undefined): boolean =>
+  grade !== undefined && cell !== '' && Math.abs(Number(cell) - grade) < 0.011;
 
 const isAbout = (line: string, { name }: Student): boolean => name.split(' ').every((word) => line.includes(word));

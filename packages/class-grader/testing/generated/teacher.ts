@@ -15,6 +15,8 @@ export interface Outcome {
   table: string[][] | undefined;
   /** The roster with the grades that the learning system had before this run. */
   exported: string[][];
+  /** The exact grades behind that roster, by the students' ids. */
+  uploaded: ReadonlyMap<number, string>;
 }
 
 export class Teacher {
@@ -75,7 +77,7 @@ export class Teacher {
     const { lines } = await markFolder(join(this.#root, 'class'), options);
     const file = join(this.#root, 'class-graded', 'gradebook.csv');
     const table = existsSync(file) ? parse(readFileSync(file), { bom: true }) : undefined;
-    return { lines, table, exported: this.export() };
+    return { lines, table, exported: this.export(), uploaded: new Map(this.#uploaded) };
   }
 
   /** Each row of the gradebook replaces a grade, also with an empty cell. */
