@@ -175,3 +175,16 @@ test('the store keeps its keys if the stage throws during a shared move', () => 
   expect(() => perform('commit')).toThrow('a bug');
   expect([countSharedPuts(), state.kv.machine.pairs.length]).toEqual([2, otherPairs.length + 1]);
 });
+
+test.for([true, false])('a stage may freeze its machine and its list, which is frozen at first: %s', (isFrozen) => {
+  const apply: KeyValue['apply'] = (state, entry, index, world) => {
+    state.kv.machine = { ...state.kv.machine, pairs: [...state.kv.machine.pairs] };
+    reference.apply(state, entry, index, world);
+    Object.freeze(Object.freeze(state.kv.machine).pairs);
+  };
+  const { perform, state } = startNode({ ...reference, apply, onElected() {} }, otherPairs);
+  // A restored snapshot is not frozen.
+  if (isFrozen) Object.freeze(Object.freeze(state.kv.machine).pairs);
+  for (const each of ['elect', put('b/1'), put('b/2'), 'commit'] as const) perform(each);
+  expect(state.kv.machine.pairs.length).toBe(otherPairs.length + 2);
+});
