@@ -8,8 +8,8 @@ import type { Pair } from './client-data.ts';
  */
 export const maxReplySize = 8 * 1024 * 1024;
 
-/** The approximate number of characters that a reply needs for each key in addition to the key and its value. */
-const overhead = 100;
+/** The approximate number of characters that a reply needs for each key or session, in addition to its texts. */
+export const overhead = 100;
 
 /** No reply can contain more keys than this. */
 export const maxReplyKeys = Math.floor(maxReplySize / overhead);
