@@ -2,10 +2,11 @@
 
 import { t } from '@weekend/messages/t';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
+import { findNextStep } from '@weekend/workshop/learner/next-step';
 import type { Stage } from '@weekend/workshop/stages';
 import { viewLearner } from '@weekend/workshop/workspace/learner-store';
 import { readMembership, saveMembership, warnIfCopied } from '@weekend/workshop/workspace/membership';
-import { applyCourse, nextStepOf, readStageStatuses, tryLoadCourse } from '@weekend/workshop/workspace/stage-progress';
+import { applyCourse, readStageStatuses, tryLoadCourse } from '@weekend/workshop/workspace/stage-progress';
 import { BoardError, sendReport } from '../member.ts';
 import { translateBoardError } from './board-errors.ts';
 import { createReport, currentMilestone } from './create-report.ts';
@@ -19,21 +20,15 @@ export async function reportProgress(opened?: Stage, file?: string): Promise<str
   const saved = readMembership(file);
   const copyWarning = warnIfCopied(saved);
   if (!saved || copyWarning) return copyWarning;
-  const all = readStageStatuses();
+  const all = applyCourse(readStageStatuses(), course);
   const now = Date.now();
-  const next = currentMilestone(
-    saved,
-    viewLearner(),
-    nextStepOf(all, { course, graded: opened }),
-    now,
-    applyCourse(all, course),
-  );
+  const next = currentMilestone(saved, viewLearner(), findNextStep(all, opened?.number), now, all);
   const wasSilent = saved.saidThatItIsSilent;
   try {
     saveMembership(next, file);
     await sendReport(
       next.membership,
-      createReport(next, applyCourse(all, course), now, viewLearner()),
+      createReport(next, all, now, viewLearner()),
       wasSilent ? timeoutsMs.slice(0, 1) : timeoutsMs,
     );
     if (wasSilent) noteSilence(false, file);

@@ -69,11 +69,10 @@ export function judgeStage(standing: Standing): StageVerdict {
   const isUnfinished = findUnpassed(standing.stage, (id) => stateIn(standing, id) === 'passed');
   const needsPoints = standing.needsAllPoints && openMilestone(standing);
   const reached = isUnfinished ? 'unfinished' : needsPoints ? 'needs-points' : 'done';
-  if (standing.milestones.some(isUngraded)) return { state: 'ungraded', reached };
-  return { state: standing.milestones.some(wasUntestable) ? 'untestable' : reached, reached };
+  const kept = standing.milestones.filter(({ keptState }) => keptState);
+  if (kept.length === 0) return { state: reached, reached };
+  return { state: kept.every(wasUntestable) ? 'untestable' : 'ungraded', reached };
 }
-
-const isUngraded = ({ state, keptState }: MilestoneStanding): boolean => Boolean(keptState) && state === 'not-graded';
 
 /** Returns whether the last grade could not test the milestone. */
 export const wasUntestable = ({ state, keptState }: MilestoneStanding): boolean =>

@@ -1,5 +1,7 @@
 /** Everything that commands and pages can read from the learner's record and files. */
+
 import { partOf, vaultEnding } from '../course-table.ts';
+import { sumPoints } from '../grade.ts';
 import {
   findFileState,
   findUnpassed,
@@ -132,11 +134,11 @@ function describeGrade<Stage extends NamedStage>(
   check: FileCheck,
 ): Omit<Status<Stage>, 'caughtUp'> {
   const milestones = stage.milestones.map((milestone) => ({ ...milestone, ...standingOf(grade, milestone.id) }));
-  const sum = (of: typeof milestones): number => of.reduce((total, { points }) => total + points, 0);
+  const passed = milestones.filter(({ state }) => state === 'passed');
   return {
     stage,
     milestones: grade && check === 'ungraded' ? milestones.map(keepResult) : milestones,
-    points: { earned: sum(milestones.filter(({ state }) => state === 'passed')), possible: sum(milestones) },
+    points: { earned: sumPoints(passed), possible: sumPoints(milestones) },
     // A newer release can have more milestones than the saved grade.
     passed: grade?.passed === true && milestones.every(({ state, points }) => state === 'passed' || points === 0),
     graded: grade !== undefined,

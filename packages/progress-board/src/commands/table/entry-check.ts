@@ -5,6 +5,7 @@ import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { courseRowOf } from '@weekend/workshop/course-table';
 import { findUnpassed } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
+import { stepOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
 import { viewLearner } from '@weekend/workshop/workspace/learner-store';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -27,7 +28,7 @@ export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile
       // After an endless loop in a further step, the main path can pass, but a node could still run that loop.
       const [untested] = Object.keys(grade?.kept ?? {});
       const milestone = findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ?? untested;
-      const step = readTask(stage).steps.find(({ milestones }) => milestone && milestones.includes(milestone));
+      const step = stepOf(readTask(stage), milestone);
       const needsGrade = !grade?.hash || learner.checkOf(stage) === 'ungraded';
       const whyReplaced = needsGrade
         ? t(grade ? 'seat-changed' : 'seat-not-graded', { command: `${weekendCommand()} grade ${stage.number}` })
