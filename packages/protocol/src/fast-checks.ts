@@ -3,7 +3,7 @@
  * false, the slower functions decide and describe the problem.
  */
 
-const { keys } = Object;
+const { hasOwn, keys } = Object;
 
 type Fields = Record<string, unknown>;
 
@@ -39,5 +39,5 @@ function areEqualLists(a: readonly unknown[], b: readonly unknown[]): boolean {
 
 function areEqualFields(a: Fields, b: Fields): boolean {
   for (const key of keys(a)) if (!isEqual(a[key], b[key])) return false;
-  return keys(b).every((key) => b[key] === undefined || a[key] !== undefined);
+  return keys(b).every((key) => b[key] === undefined || hasOwn(a, key));
 }

@@ -90,6 +90,7 @@ describe('the difference of two values', () => {
     [{ log: [{ term: 1 }] }, { log: [{ term: 2 }] }, 'state.log[0].term'],
     [{ votes: [] }, { votes: {} }, 'state.votes'],
     [{ votes: null }, { votes: {} }, 'state.votes'],
+    [{}, { constructor: 1 }, 'state.constructor'],
     [1, '1', 'state'],
   ];
 
