@@ -19,3 +19,12 @@ export class StageError extends Error {
     this.report = { ...(calls && { calls }), ...report };
   }
 }
+
+/** Calls the student's code, and wraps its error in a `StageError`. `report` describes the call if it throws. */
+export function runStageCode<Result>(call: () => Result, report?: () => FailureReport): Result {
+  try {
+    return call();
+  } catch (error) {
+    throw new StageError(error, report?.());
+  }
+}

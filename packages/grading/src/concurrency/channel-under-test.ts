@@ -1,7 +1,7 @@
 /** Uses a student's channel, and compares each call with the expected result whenever all coroutines wait. */
 import { allCoroutinesBlocked, type Channel, type Concurrency, type Received } from '@weekend/concurrency';
 import type { Settled } from '../async-scenario.ts';
-import { isNotWritten } from '../stage-errors.ts';
+import { isNotWritten, runStageCode } from '../stage-errors.ts';
 import { check, event, failure } from './check.ts';
 import { type Coroutine, type CoroutineTest, describeEnd } from './coroutine-test.ts';
 import { shown, shownError } from './lists.ts';
@@ -47,7 +47,7 @@ export class ChannelUnderTest {
       this.#receives.push(scenario.start('receive', async () => checkReceived(await this.#channel.receive()), onEnd));
     } else {
       record(event('test-calls', { name: 'close()' }));
-      scenario.call(() => this.#channel.close());
+      runStageCode(() => this.#channel.close());
       this.#isClosed = true;
     }
     this.#isIdle = false;

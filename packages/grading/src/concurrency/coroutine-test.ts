@@ -10,7 +10,7 @@ import {
   watchCall,
 } from '../async-scenario.ts';
 import { CheckFailed } from '../check.ts';
-import { isNotWritten, StageError } from '../stage-errors.ts';
+import { isNotWritten, runStageCode, StageError } from '../stage-errors.ts';
 import type { FailureReport, MilestoneTest } from '../suite.ts';
 import { check, event, failure } from './check.ts';
 import { shown, shownError } from './lists.ts';
@@ -113,18 +113,9 @@ export class CoroutineTest implements AsyncScenario {
     return coroutine;
   }
 
-  /** Calls a function of the student that is not async. */
-  call<T>(act: () => T): T {
-    try {
-      return act();
-    } catch (error) {
-      throw new StageError(error);
-    }
-  }
-
   /** Calls a function of the student that returns an object, and checks that the object has all `functions`. */
   make<T extends object>(name: string, functions: readonly (keyof T & string)[], act: () => T): T {
-    const made: T | null | undefined = this.call(act);
+    const made: T | null | undefined = runStageCode(act);
     const missing = functions.filter((each) => typeof made?.[each] !== 'function');
     check(missing.length === 0, 'missing-functions', { name, result: shown(made), functions });
     return made as T;

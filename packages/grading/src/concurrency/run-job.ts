@@ -1,7 +1,7 @@
 /** Runs the jobs of stage 01 in the current thread. */
 import type { Concurrency } from '@weekend/concurrency';
 import { ObservedCounter } from '@weekend/concurrency/watched-counter';
-import { StageError } from '../stage-errors.ts';
+import { runStageCode } from '../stage-errors.ts';
 import { CounterInterleaving } from './counter-interleaving.ts';
 import type { Job, JobRunner } from './thread-jobs.ts';
 
@@ -33,11 +33,5 @@ export function runJob(stage: Concurrency, job: Job): unknown {
 
 /** Returns a replacement for threads, which runs their jobs one after another. */
 export const withoutThreads = (stage: object): JobRunner => ({
-  async do(job) {
-    try {
-      return runJob(stage as Concurrency, job);
-    } catch (error) {
-      throw new StageError(error);
-    }
-  },
+  do: async (job) => runStageCode(() => runJob(stage as Concurrency, job)),
 });
