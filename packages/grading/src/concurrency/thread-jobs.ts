@@ -35,18 +35,9 @@ export interface InterleavingResult {
   deciding: number;
 }
 
-/** The messages to the thread. `pong` is the reply to a `ping`. */
-export type ThreadRequest = { kind: 'job'; job: Job } | { kind: 'pong' };
-
-/** The messages from the thread. After each job it sends `ping`, and after the reply either `done` or `threw`. */
+/** The messages from the thread. It also sends `threw` if it cannot load the submission. */
 export type ThreadResponse =
-  | { kind: 'ready' }
-  /** The submission could not be loaded in a thread. */
-  | { kind: 'refused'; error: SerializedError }
-  /** Asks the grader for a `pong`. The grader can send it only if the student's code does not block the grader's event loop. */
-  | { kind: 'ping' }
-  | { kind: 'done'; value: unknown }
-  | { kind: 'threw'; error: SerializedError };
+  { kind: 'ready' } | { kind: 'done'; value: unknown } | { kind: 'threw'; error: SerializedError };
 
 /** An error as plain data, because it loses its class between threads. */
 export interface SerializedError {

@@ -2,14 +2,13 @@
 import { parentPort, workerData } from 'node:worker_threads';
 import type { Concurrency } from '@weekend/concurrency';
 import { observeAtomics, runJob } from './run-job.ts';
-import type { Job, SerializedError, Start, ThreadRequest, ThreadResponse } from './thread-jobs.ts';
+import type { Job, SerializedError, Start, ThreadResponse } from './thread-jobs.ts';
 
 const port = parentPort as NonNullable<typeof parentPort>;
 const { submission, preloads }: Start = workerData;
 // The original functions, saved before the submission loads. The submission gets functions that record each call instead.
 const { add, load, wait, notify } = Atomics;
 
-let result: ThreadResponse | undefined;
 observeAtomics();
 
 const say = (report: ThreadResponse): void => port.postMessage(report);
@@ -17,24 +16,10 @@ const say = (report: ThreadResponse): void => port.postMessage(report);
 for (const preload of preloads) await import(preload);
 try {
   const { concurrency: stage } = await import(submission);
-  port.on('message', (order: ThreadRequest) => take(stage, order));
+  port.on('message', (job: Job) => say(done(stage, job)));
   say({ kind: 'ready' });
 } catch (error) {
-  say({ kind: 'refused', error: thrown(error) });
-}
-
-function take(stage: Concurrency, order: ThreadRequest): void {
-  switch (order.kind) {
-    case 'job':
-      result = done(stage, order.job);
-      say({ kind: 'ping' });
-      break;
-    case 'pong':
-      if (result) say(result);
-      break;
-    default:
-      order satisfies never;
-  }
+  say({ kind: 'threw', error: thrown(error) });
 }
 
 function done(stage: Concurrency, job: Job): ThreadResponse {

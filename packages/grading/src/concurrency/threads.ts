@@ -3,7 +3,7 @@ import type { Worker } from 'node:worker_threads';
 import { StageError } from '../stage-errors.ts';
 import type { TestEnvironment } from '../suite.ts';
 import { failure } from './check.ts';
-import type { Job, JobRunner, SerializedError, Start, ThreadRequest, ThreadResponse } from './thread-jobs.ts';
+import type { Job, JobRunner, SerializedError, Start, ThreadResponse } from './thread-jobs.ts';
 
 // A browser has no such threads, and passes `instead`.
 const workerThreads = globalThis.process?.getBuiltinModule('node:worker_threads');
@@ -58,7 +58,7 @@ class Thread implements JobRunner {
 
   do(job: Job): Promise<unknown> {
     if (this.#gone) return Promise.reject(this.#gone);
-    this.#say({ kind: 'job', job });
+    this.#worker.postMessage(job);
     return this.#next();
   }
 
@@ -68,9 +68,6 @@ class Thread implements JobRunner {
 
   #hear(report: ThreadResponse): void {
     switch (report.kind) {
-      case 'ping':
-        this.#say({ kind: 'pong' });
-        break;
       case 'ready':
         this.#isReady = true;
         this.#waiting.done(undefined);
@@ -78,7 +75,7 @@ class Thread implements JobRunner {
       case 'done':
         this.#waiting.done(report.value);
         break;
-      case 'refused':
+
       case 'threw':
         this.#waiting.failed(new StageError(revived(report.error)));
         break;
@@ -90,10 +87,6 @@ class Thread implements JobRunner {
   #end(why: Error): void {
     this.#gone ??= why;
     this.#waiting.failed(this.#gone);
-  }
-
-  #say(order: ThreadRequest): void {
-    this.#worker.postMessage(order);
   }
 
   #next(): Promise<unknown> {
