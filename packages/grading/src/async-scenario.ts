@@ -1,11 +1,12 @@
 /** Runs the scenarios of the stages with async functions (01 and 06), and turns their errors into reports. */
+
 import { allCoroutinesBlocked } from '@weekend/concurrency';
-import { CheckFailed, createFailure } from './check.ts';
+import { CheckFailed } from './check.ts';
+import { contractFailure } from './failures/contract-violation.ts';
 import { collapseRounds, maxEventLines, shortenTrace, withoutNumbers } from './failures/shorten-trace.ts';
 import { failureDetails } from './run.ts';
 import { isNotWritten, StageError } from './stage-errors.ts';
 import type { EventLine, FailureReport, MilestoneTest, RandomOptions, TestEnvironment } from './suite.ts';
-import { contract } from './texts/contract.en.ts';
 
 export interface AsyncScenario {
   /** Returns the events that led to the failure. */
@@ -25,8 +26,6 @@ export function watchCall<T>(call: () => Promise<T>, onSettled: (status: Settled
   );
 }
 
-const failure = createFailure({ mistakes: contract });
-
 /** Returns the failure of `act`, or nothing. An unhandled rejection is a failure too, because Node.js would end the process. */
 export async function runAsyncScenario(
   environment: TestEnvironment,
@@ -40,7 +39,9 @@ export async function runAsyncScenario(
     const rejections = environment.failures();
     if (rejections.length === 0) return undefined;
     const [first] = rejections;
-    throw isNotWritten(first) ? new StageError(first) : failure('unhandled-rejection', { error: describeError(first) });
+    throw isNotWritten(first)
+      ? new StageError(first)
+      : contractFailure('unhandled-rejection', { error: describeError(first) });
   } catch (thrown) {
     await allCoroutinesBlocked();
     const unwritten = environment.failures().find(isNotWritten);

@@ -1,7 +1,9 @@
 /** Runs a simulated cluster of the student's members and checks it. */
+
 import { formatGossip, type Gossip, gossipNode, type Membership, type State, type Status } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol } from '@weekend/protocol';
 import type { Fault, Network, Simulation } from '@weekend/simulator';
+import { CheckFailed } from '../check.ts';
 import { formatEvents } from '../failures/format-events.ts';
 import { maxEventLines } from '../failures/shorten-trace.ts';
 import type { SimulateOptions } from '../run.ts';
@@ -52,7 +54,8 @@ export class Cluster {
     const until = Math.ceil(this.sim.now + time);
     const steps = Math.ceil((time / 1000) * maxSteps * this.sim.nodes.length);
     const stopped = this.sim.run({ until, steps });
-    if (stopped === 'failed') throw failure('handler-threw');
+    // `run.ts` reports the handler's error instead of this message.
+    if (stopped === 'failed') throw new CheckFailed('A handler threw an error.');
     check(stopped !== 'steps', 'endless-messages', { steps, seconds: Math.round(time / 1000) });
   }
 

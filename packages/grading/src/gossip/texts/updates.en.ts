@@ -114,7 +114,7 @@ export const updateMistakes = {
     hint: 'Which incarnation do you store when a member becomes `suspect` or `dead`?',
     suspect: 'onSuspicionTimeout',
   }),
-  'handler-threw': () => ({ found: 'A handler threw an error.', expected: 'no error.' }),
+
   'endless-messages': ({ steps, seconds }: { steps: number; seconds: number }) => ({
     found: `The members sent messages without end: the simulation ran ${steps} steps within ${seconds} s.`,
     expected: 'a few messages per member and second.',
