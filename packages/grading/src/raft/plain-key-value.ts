@@ -6,6 +6,7 @@ import type { Address, World } from '@weekend/protocol';
 import {
   type Answer,
   type Command,
+  emptyKeyValueStore,
   type Index,
   type KeyValue,
   type Raft,
@@ -17,6 +18,8 @@ import {
 } from '@weekend/raft';
 
 export const plainKeyValue: KeyValue = {
+  ...emptyKeyValueStore,
+
   onRequest(state, from, { id, ask }, world, propose) {
     const isRead = ask.kind === 'get' || ask.kind === 'list';
     const index = propose(isRead ? { kind: 'no-op' } : { kind: 'write', id, write: ask });
@@ -49,10 +52,6 @@ export const plainKeyValue: KeyValue = {
     kv.writes = writes.filter((waiting) => waiting.index > index);
     kv.reads = reads.filter((waiting) => waiting.readIndex > index);
   },
-
-  onConfirmLeader() {},
-  onConfirmLeaderReply() {},
-  onConfirmTimeout() {},
 };
 
 /** Applies the entry at `index`. A repeated write of a session gets the same reply as the first time (§8). */

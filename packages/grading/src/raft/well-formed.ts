@@ -3,7 +3,7 @@
  * that students who did not run the type checker learn which field is wrong. Additional fields and kinds of messages
  * are allowed.
  */
-import type { Address, Changes, Millis, Protocol, World } from '@weekend/protocol';
+import { type Address, type Changes, type Protocol, type World, withChanges } from '@weekend/protocol';
 import { checkPlain, checkReceiver } from '@weekend/protocol/contract-violation';
 import { type Index, isValidMessage, type Message, type Raft, type Role, type State } from '@weekend/raft';
 import { checkContract } from '../failures/contract-violation.ts';
@@ -17,82 +17,67 @@ type Fields = Partial<Record<string, Readonly<Record<string, Check>>>>;
 
 export const wellFormed = (protocol: Protocol<Raft>): Protocol<Raft> => ({
   ...protocol,
-  start: (me, peers, saved, world) => protocol.start(me, peers, saved, world),
+
   onMessage: (state, from, message, world) =>
-    checkCall(state, message.kind, new Checked(world), (checked) => protocol.onMessage(state, from, message, checked)),
+    checkCall(state, message.kind, world, (checked) => protocol.onMessage(state, from, message, checked)),
   onTimer: (state, timer, world) =>
-    checkCall(state, timer, new Checked(world), (checked) => protocol.onTimer(state, timer, checked)),
+    checkCall(state, timer, world, (checked) => protocol.onTimer(state, timer, checked)),
 });
 
 /** The messages and timers for which no election handler runs on a leader, unless the term changes. */
 const leaderEvents: readonly string[] = ['AppendEntriesReply', 'Request', 'ConfirmLeaderReply', 'heartbeat', 'confirm'];
 
-function checkCall(state: State, event: string, world: Checked, handle: (world: Checked) => void): undefined {
+function checkCall(state: State, event: string, world: World<Raft>, handle: (world: World<Raft>) => void): undefined {
   const { role, currentTerm: term } = state;
+  /** If the call saves only the end of the log: the index before this end. Otherwise 0. */
+  let appendedAfter = 0;
+  const checked = withChanges(world, {
+    save(changes) {
+      checkChanges(changes);
+      if (changes.log && 'from' in changes.log) appendedAfter = changes.log.from;
+      world.save(changes);
+    },
+    send(to, message) {
+      checkMessage(to, message);
+      world.send(to, message);
+    },
+  });
   try {
-    handle(world);
+    handle(checked);
   } catch (error) {
     // The node throws if it must apply an entry that does not exist. Reports the cause instead of this error.
     if (!(error instanceof RangeError && state.commitIndex > state.log.length)) throw error;
     throw failure('commit-beyond-log', { node: state.me, index: state.commitIndex, last: state.log.length });
   }
-  checkState(state, world.appendedAfter);
+  checkState(state, appendedAfter);
   // The node takes a new object for a new leadership: it resets `nextIndex`, and gives up the requests of its clients.
   const stillLeads = role.kind === 'leader' && state.role.kind === 'leader' && state.currentTerm === term;
   if (stillLeads && state.role !== role && leaderEvents.includes(event))
     throw failure('role-replaced', { node: state.me, term });
 }
 
-class Checked implements World<Raft> {
-  /** If a handler call saves only the end of the log: the index before this end. Otherwise 0. */
-  appendedAfter = 0;
-  readonly #world: World<Raft>;
+function checkChanges(changes: Changes<Raft['Durable']>): void {
+  checkFields('save', durable, changes, (name) => name in changes);
+  const { log } = changes;
 
-  constructor(world: World<Raft>) {
-    this.#world = world;
+  for (const saved of (log && 'items' in log ? log.items : log) ?? [])
+    if (saved && commandKind(saved.command?.kind)) checkFields('command', { kind: commandKind }, saved.command ?? {});
+}
+
+function checkMessage(to: Address, message: Message): void {
+  checkReceiver(to);
+  if (text(message?.kind)) checkFields('message', { kind: text }, message ?? {});
+  const isValid = isValidMessage(message);
+  if (!isValid && message.kind === 'InstallSnapshot' && message.chunk >= Math.max(1, message.chunkCount)) {
+    const { kind, chunk, chunkCount } = message;
+    throw failure('invalid-message', { kind, json: formatValue(message), part: { chunk, chunkCount } });
   }
-
-  get now(): Millis {
-    return this.#world.now;
-  }
-
-  save(changes: Changes<Raft['Durable']>): void {
-    checkFields('save', durable, changes, (name) => name in changes);
-    const { log } = changes;
-    if (log && 'from' in log) this.appendedAfter = log.from;
-    for (const saved of (log && 'items' in log ? log.items : log) ?? [])
-      if (saved && commandKind(saved.command?.kind)) checkFields('command', { kind: commandKind }, saved.command ?? {});
-    this.#world.save(changes);
-  }
-
-  send(to: Address, message: Message): void {
-    checkReceiver(to);
-    if (text(message?.kind)) checkFields('message', { kind: text }, message ?? {});
-    const isValid = isValidMessage(message);
-    if (!isValid && message.kind === 'InstallSnapshot' && message.chunk >= Math.max(1, message.chunkCount)) {
-      const { kind, chunk, chunkCount } = message;
-      throw failure('invalid-message', { kind, json: formatValue(message), part: { chunk, chunkCount } });
-    }
-    // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
-    if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
-    if (!isValid) {
-      const [negative, value = message] =
-        Object.entries(message).find(([, each]) => typeof each === 'number' && each < 0) ?? [];
-      throw failure('invalid-message', { kind: message.kind, json: formatValue(value), ...(negative && { negative }) });
-    }
-    this.#world.send(to, message);
-  }
-
-  setTimer(timer: Raft['Timer'], min: Millis, max?: Millis): void {
-    this.#world.setTimer(timer, min, max);
-  }
-
-  clearTimer(timer: Raft['Timer']): void {
-    this.#world.clearTimer(timer);
-  }
-
-  choose<T>(options: readonly T[]): T {
-    return this.#world.choose(options);
+  // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
+  if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
+  if (!isValid) {
+    const [negative, value = message] =
+      Object.entries(message).find(([, each]) => typeof each === 'number' && each < 0) ?? [];
+    throw failure('invalid-message', { kind: message.kind, json: formatValue(value), ...(negative && { negative }) });
   }
 }
 
