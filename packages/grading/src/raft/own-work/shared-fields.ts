@@ -5,7 +5,7 @@
 import type { Address } from '@weekend/protocol';
 import type { Entry, KvState, Log, Role, State, StateMachine } from '@weekend/raft';
 import { lastTerm } from '@weekend/raft';
-import type { SharedField } from './table.ts';
+import type { StateField } from './field-owners.ts';
 
 /** What a handler call has done. */
 export interface Change {
@@ -29,7 +29,10 @@ interface Field<Values extends Summary> {
 
 const field = <const Values extends Summary>(definition: Field<Values>): Field<Summary> => definition;
 
-export const sharedFields: Readonly<Record<SharedField, Field<Summary>>> = {
+export type SharedField = keyof typeof sharedFields;
+
+/** The fields of `field-owners.ts` that the grader compares before and after each handler call. */
+export const sharedFields = {
   currentTerm: field({ summarize: ({ currentTerm }) => [currentTerm] }),
   votedFor: field({
     summarize: ({ votedFor }) => [votedFor],
@@ -74,7 +77,7 @@ export const sharedFields: Readonly<Record<SharedField, Field<Summary>>> = {
   snapshot: field({ summarize: ({ snapshot }) => [snapshot?.lastIndex] }),
   locks: field({ summarize: ({ locks }) => [locks?.time] }),
   configurations: field({ summarize: ({ configurations }) => [configurations?.length] }),
-};
+} satisfies Partial<Record<StateField, Field<Summary>>>;
 
 /** A former leader may reply to all its clients and forget them, as `onDeposed` does. */
 function isEmptiedAfterReplies(_before: Summary, [length]: Summary, { state, hasRepliedToAll }: Change): boolean {

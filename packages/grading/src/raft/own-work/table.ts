@@ -1,21 +1,7 @@
 /** The messages and the timer of each Raft stage. The grader checks each handler call against its row and `field-owners.ts`, and each task states both. */
-import type { Message, Raft, Stages } from '@weekend/raft';
 
-/** The fields of `field-owners.ts` that the grader compares before and after each handler call. */
-export type SharedField =
-  | 'currentTerm'
-  | 'votedFor'
-  | 'role'
-  | 'role.matchIndex'
-  | 'log'
-  | 'commitIndex'
-  | 'lastApplied'
-  | 'kv.machine'
-  | 'kv.writes'
-  | 'kv.reads'
-  | 'snapshot'
-  | 'locks'
-  | 'configurations';
+import type { Message, Raft, Stages } from '@weekend/raft';
+import type { SharedField } from './shared-fields.ts';
 
 /** The data that a node has beyond Figure 2. */
 export const laterData: readonly SharedField[] = ['snapshot', 'locks', 'configurations'];
