@@ -1,6 +1,8 @@
 /** Sends random updates to one member, and compares what it forwards with a model. */
+
 import { type Membership, statuses, type Update } from '@weekend/gossip';
-import { Random } from '@weekend/simulator';
+import type { Random } from '@weekend/simulator';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomOptions, RuleViolation } from '../suite.ts';
 import { OutgoingModel } from './outgoing-model.ts';
 import { names, runGossipScenarios, update } from './test-members.ts';
@@ -9,28 +11,22 @@ import { names, runGossipScenarios, update } from './test-members.ts';
 export const randomUpdates = (
   stage: Membership,
   needed: readonly (keyof Membership)[],
-  { seed, seeds }: RandomOptions,
+  options: RandomOptions,
 ): RuleViolation | undefined =>
   runGossipScenarios(
     stage,
     needed,
-    Array.from({ length: Math.ceil(seeds / 10) }, (_, i) => ({
-      seed: seed + i,
-      events: 14,
-      act(testNodes, steps) {
-        const updates = steps.map((step) =>
-          drawUpdate(new Random(seed + i, `update ${step}`), needed.includes('onEvent')),
-        );
-        const model = new OutgoingModel(testNodes.member([...names(5), 'n40']));
-        for (const each of updates) {
-          model.receive(each);
-          if ((seed + i) % 2 === 0) model.ping();
-        }
-        model.drain();
-        model.receive(...updates.filter((each) => each.kind === 'event' || each.member !== 'n1'));
-        model.drain();
-      },
-    })),
+    randomScenarios(options, { label: 'update', seedsPerRun: 10, events: 14 }, (testNodes, randoms, { seed }) => {
+      const updates = randoms.map((random) => drawUpdate(random, needed.includes('onEvent')));
+      const model = new OutgoingModel(testNodes.member([...names(5), 'n40']));
+      for (const each of updates) {
+        model.receive(each);
+        if (seed % 2 === 0) model.ping();
+      }
+      model.drain();
+      model.receive(...updates.filter((each) => each.kind === 'event' || each.member !== 'n1'));
+      model.drain();
+    }),
   );
 
 function drawUpdate(random: Random, hasEvents: boolean): Update {

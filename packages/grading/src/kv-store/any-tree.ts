@@ -2,31 +2,27 @@
  * Compares random writes with a model: keys that begin with other keys, deletions of whole trees, and lists with any
  * prefix. The index of a list grows when one of its keys changes, and never decreases.
  */
+
 import type { Write } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { put, remove, removeTree } from './client-requests.ts';
 import type { Follower } from './follower.ts';
 import { StoreModel } from './store-model.ts';
 
-/** Creates one scenario for every ten seeds. */
-export const anyTree = ({ seed, seeds }: RandomOptions): RandomScenario<Follower>[] =>
-  Array.from({ length: Math.ceil(seeds / 10) }, (_, i) => ({
-    seed: seed + i,
-    events: 40,
-    act(n1, events) {
-      const parts = someParts(new Random(seed + i, 'any tree'));
-      const model = new StoreModel(n1);
-      for (const event of events) {
-        const random = new Random(seed + i, `any tree, entry ${event}`);
-        model.apply(someWrite(random, parts, event));
-        model.compareList(someText(random, parts));
-        model.compareKey(someText(random, parts));
-      }
-      for (const key of model.changes.keys()) model.compareList(key);
-    },
-  }));
+export const anyTree = (options: RandomOptions): RandomScenario<Follower>[] =>
+  randomScenarios(options, { label: 'any tree, entry', seedsPerRun: 10, events: 40 }, (n1, randoms, run) => {
+    const parts = someParts(new Random(run.seed, 'any tree'));
+    const model = new StoreModel(n1);
+    for (const [i, random] of randoms.entries()) {
+      model.apply(someWrite(random, parts, run.numbers[i] as number));
+      model.compareList(someText(random, parts));
+      model.compareKey(someText(random, parts));
+    }
+    for (const key of model.changes.keys()) model.compareList(key);
+  });
 
 /** Parts of keys. Some have a special meaning in folders, patterns or objects, and some look like others. */
 const allParts = [

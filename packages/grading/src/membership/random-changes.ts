@@ -2,9 +2,11 @@
  * Dissertation §4.1, §4.2.1: one leader receives random requests to change the members, between writes, replies,
  * crashes and elections. After each event, the members must be those that the rules allow.
  */
+
 import type { Address } from '@weekend/protocol';
 import { type Index, type Members, membersAt, type State, termAt } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
+import { randomScenarios } from '../raft/random-runs.ts';
 import type { RandomScenario } from '../scenario.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
@@ -28,29 +30,24 @@ export type Focus = 'requests' | 'own-term' | 'learners';
 
 /** One name contains another: n20 and n2. */
 const names = ['n1', 'n20', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7', 'n8'];
-const events = 30;
 
-export const randomChanges = ({ seed, seeds }: RandomOptions, focus: Focus): RandomScenario<StartNode>[] =>
-  Array.from({ length: Math.ceil(seeds / 4) }, (_, i) => ({
-    seed: seed + i,
-    events,
-    act(start, part) {
-      const random = new Random(seed + i, 'members');
-      const voters = names.slice(0, 1 + ((seed + i) % 7));
-      const learners = names.slice(voters.length, voters.length + (random.happens(0.5) ? 0 : random.between(1, 2)));
-      const log = logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) });
-      // A snapshot of the leader's own term tests the rule of `own-term-first`.
-      const compacted = [2, 0, focus === 'requests' ? 2 : always, 0][(seed + i) % 4];
-      const node = lead(start(log, 'n1', compacted));
-      if (random.happens(0.7)) commitAll(node);
-      // A crash resets `commitIndex`, but the entries stay committed.
-      let committed = 0;
-      for (const event of part) {
-        committed = Math.max(committed, node.state.commitIndex);
-        happens(node, new Random(seed + i, `event ${event}`), focus, committed);
-      }
-    },
-  }));
+export const randomChanges = (options: RandomOptions, focus: Focus): RandomScenario<StartNode>[] =>
+  randomScenarios(options, { label: 'event', seedsPerRun: 4, events: 30 }, (start, randoms, { seed }) => {
+    const random = new Random(seed, 'members');
+    const voters = names.slice(0, 1 + (seed % 7));
+    const learners = names.slice(voters.length, voters.length + (random.happens(0.5) ? 0 : random.between(1, 2)));
+    const log = logOf([1, 1, 1], { 2: members(random.between(1, 10), voters, learners) });
+    // A snapshot of the leader's own term tests the rule of `own-term-first`.
+    const compacted = [2, 0, focus === 'requests' ? 2 : always, 0][seed % 4];
+    const node = lead(start(log, 'n1', compacted));
+    if (random.happens(0.7)) commitAll(node);
+    // A crash resets `commitIndex`, but the entries stay committed.
+    let committed = 0;
+    for (const each of randoms) {
+      committed = Math.max(committed, node.state.commitIndex);
+      happens(node, each, focus, committed);
+    }
+  });
 
 function happens(node: Node, random: Random, focus: Focus, committed: Index): void {
   const { learners } = latest(node);

@@ -1,12 +1,14 @@
 /** Runs nodes with clients under random faults of the network, clocks and machines. */
+
 import type { KeyValue } from '@weekend/raft';
-import { allFaultKinds, type Network, Random, randomPlan } from '@weekend/simulator';
+import { type Network, Random, randomPlan } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
 import { names } from '../kv-store/cluster.ts';
 import { KvSimulation, type NodeFactory, type Setting } from '../kv-store/kv-simulation.ts';
 import type { KvShape } from '../kv-store/simulated-client.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RandomOptions, RuleViolation } from '../suite.ts';
+import { sorts } from './random-runs.ts';
 
 /** `stage`: the stage that all nodes run, or a function that creates each node. */
 export const tryHistories = (
@@ -31,7 +33,7 @@ export function randomSetting(
 ): Omit<Setting, 'simulate'> {
   const random = new Random(seed, 'town');
   const nodes = random.pick(sizes);
-  const sorts = allFaultKinds.filter((sort) => sort !== 'network');
+
   const plan = randomPlan({ seed, nodes: names(nodes), until: lull, every: 200, longest: 600, sorts });
   const clientOptions = { keys: ['x', 'y'], closing: lull, thinks: 40, startsWithoutSession };
   const network = { ...rough(random), ...(startsWithoutSession && { duplication: 0 }) };

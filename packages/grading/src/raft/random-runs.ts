@@ -1,4 +1,4 @@
-/** Creates the random scenarios and the random faults of stages 03 and 04. */
+/** Creates random scenarios, and the random faults of stages 03 and 04. */
 import type { Millis } from '@weekend/protocol';
 import { allFaultKinds, type Network, Random } from '@weekend/simulator';
 import type { RandomScenario } from '../scenario.ts';
