@@ -1,20 +1,28 @@
 /** Checks what the clients of a run have seen. */
+
 import { type History, type KvInput, type KvOutput, kvModel, type Operation, type Verdict } from '@weekend/checkers';
 import type { Shape } from '@weekend/protocol';
+import type { CheckFailed } from '../check.ts';
 import { check, failure } from './check.ts';
 import { type Cluster, valuesOf } from './replica-cluster.ts';
 import type { Violation } from './texts/violations.en.ts';
 
 type KvHistory = History<KvInput, KvOutput>;
 
-export const model = kvModel;
+/** A consistency checker, such as `linearizable`. */
+type Checker = (history: KvHistory, model: typeof kvModel) => Verdict;
 
-/** `verdict`: the result of a consistency checker for this history. */
-export function checkConsistency(history: KvHistory, verdict: Verdict): void {
+export function checkConsistency(history: KvHistory, checker: Checker): void {
+  const failed = findInconsistency(history, checker);
+  if (failed) throw failed;
+}
+
+export function findInconsistency(history: KvHistory, checker: Checker): CheckFailed | undefined {
+  const verdict = checker(history, kvModel);
   if (verdict.kind === 'unknown') throw new Error(`Cannot check this run: ${verdict.words}`);
-  if (verdict.kind === 'ok') return;
+  if (verdict.kind === 'ok') return undefined;
   const { rule, operations } = verdict.evidence;
-  throw failure('inconsistent-history', {
+  return failure('inconsistent-history', {
     violation: rule as Violation,
     operations: operations.map((index) => formatOperation(history[index] as Operation<KvInput, KvOutput>)),
   });

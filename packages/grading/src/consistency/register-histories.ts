@@ -14,19 +14,18 @@ import { findMistake } from '../find-mistake.ts';
 import type { RuleViolation } from '../suite.ts';
 import { event } from './check.ts';
 
-export const write = (process: string, value: string | number, call: number, at: number): Operation => ({
+const completed = (process: string, input: RegisterInput, call: number, at: number, output: Value): Operation => ({
   process,
-  input: { kind: 'write', value },
+  input,
   call,
-  completion: { kind: 'ok', at, output: null },
+  completion: { kind: 'ok', at, output },
 });
 
-export const read = (process: string, value: string | number | null, call: number, at: number): Operation => ({
-  process,
-  input: { kind: 'read' },
-  call,
-  completion: { kind: 'ok', at, output: value },
-});
+export const write = (process: string, value: string | number, call: number, at: number): Operation =>
+  completed(process, { kind: 'write', value }, call, at, null);
+
+export const read = (process: string, value: string | number | null, call: number, at: number): Operation =>
+  completed(process, { kind: 'read' }, call, at, value);
 
 export const cas = (
   process: string,
@@ -35,12 +34,7 @@ export const cas = (
   call: number,
   at: number,
   sets = true,
-): Operation => ({
-  process,
-  input: { kind: 'cas', from, to },
-  call,
-  completion: { kind: 'ok', at, output: sets },
-});
+): Operation => completed(process, { kind: 'cas', from, to }, call, at, sets);
 
 export const unknown = (operation: Operation): Operation => ({ ...operation, completion: { kind: 'info' } });
 
