@@ -2,12 +2,14 @@
  * Random changes of leader while a client writes. The client sends each write again until it is done, perhaps to a node that led before
  * and has lost the entry. Copies of earlier requests arrive in between.
  */
+
 import type { Answer } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
+import { names } from '../raft/messages.ts';
 import type { RandomOptions } from '../suite.ts';
 import { check } from './check.ts';
 import { formatId, isSameId, put } from './client-requests.ts';
-import { type Cluster, type KvScenario, names } from './cluster.ts';
+import type { Cluster, KvScenario } from './cluster.ts';
 import { type ClientRequest, checkSameReplies, describe } from './sent-requests.ts';
 
 /** Creates one scenario for every twenty seeds. */

@@ -10,6 +10,7 @@ import type { Simulation } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { longSleep } from '../long-sleep.ts';
+import { names } from '../raft/messages.ts';
 import type { SimulateOptions } from '../run.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RuleViolation } from '../suite.ts';
@@ -35,9 +36,16 @@ export interface KvScenario {
   needsCas?: boolean;
 }
 
-export const kvScenario = (size: number, act: KvScenario['act']): KvScenario => ({ nodes: names(size), act });
+/** Creates a scenario that begins with the election of n1. */
+export const kvScenario = (size: number, act: KvScenario['act']): KvScenario =>
+  leaderlessScenario(size, (cluster) => {
+    cluster.elects('n1');
+    act(cluster);
+  });
 
-/** Creates a scenario with many requests or nodes. */
+export const leaderlessScenario: typeof kvScenario = (size, act) => ({ nodes: names(size), act });
+
+/** Like `kvScenario`, for many requests or nodes. */
 export const largeScenario: typeof kvScenario = (size, act) => ({ ...kvScenario(size, act), isLarge: true });
 
 /** Runs these scenarios in order and returns the first failure. */
@@ -234,8 +242,11 @@ export class Cluster {
     this.#goOn();
   }
 
-  crashes(node: Address): void {
-    this.sim.crash(node);
+  /** Lets the leader n1 crash, restart and win the next election. */
+  restartsLeader(): void {
+    this.sim.crash('n1');
+    this.restarts('n1');
+    this.elects('n1');
   }
 
   restarts(node: Address): void {
@@ -343,5 +354,3 @@ export class Cluster {
 
 /** The time limit for answers in milliseconds. A healthy cluster needs less, even with several heartbeats and retries. */
 const timeout: Millis = 500;
-
-export const names = (size: number): Address[] => Array.from({ length: size }, (_, i) => `n${i + 1}`);

@@ -62,7 +62,6 @@ export const overwritten = (stage: KeyValue): RuleViolation | undefined =>
   exploreFromState(stage, {
     needs: forSteppingDown,
     begin(cluster) {
-      cluster.elects('n1');
       cluster.passes(100);
       cluster.holds((packet) => isAppend(packet) || packet.to === 'n1');
       cluster.ask('n1', put('x', 'a'));
@@ -84,7 +83,6 @@ export const duplicateInLog = (stage: KeyValue): RuleViolation | undefined =>
   exploreFromState(stage, {
     needs: forWrites,
     begin(cluster) {
-      cluster.elects('n1');
       cluster.puts('n1', put('x', 'a'), as('s1'));
       cluster.passes(100);
       cluster.holds((packet) => packet.to !== 'n2' || !isAppend(packet));
@@ -104,7 +102,6 @@ export const duplicateInLog = (stage: KeyValue): RuleViolation | undefined =>
 
 /** x is a on all nodes. Then n1 confirms to a client that x is b, but n2 and n3 do not know yet that this entry is committed. */
 function writesTwice(cluster: Cluster): void {
-  cluster.elects('n1');
   cluster.puts('n1', put('x', 'a'));
   cluster.passes(100);
   cluster.puts('n1', put('x', 'b'));

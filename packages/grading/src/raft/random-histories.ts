@@ -3,11 +3,11 @@
 import type { KeyValue } from '@weekend/raft';
 import { type Network, Random, randomPlan } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
-import { names } from '../kv-store/cluster.ts';
 import { KvSimulation, type NodeFactory, type Setting } from '../kv-store/kv-simulation.ts';
 import type { KvShape } from '../kv-store/simulated-client.ts';
 import { trySeeds } from '../seeds.ts';
 import type { RandomOptions, RuleViolation } from '../suite.ts';
+import { names } from './messages.ts';
 import { sorts } from './random-runs.ts';
 
 /** `stage`: the stage that all nodes run, or a function that creates each node. */

@@ -6,7 +6,7 @@ import type { Address } from '@weekend/protocol';
 import { Random } from '@weekend/simulator';
 import type { RandomOptions } from '../../suite.ts';
 import { put } from '../client-requests.ts';
-import { type Cluster, type KvScenario, largeScenario } from '../cluster.ts';
+import { type Cluster, type KvScenario, leaderlessScenario } from '../cluster.ts';
 import { checkReplies, waitForReply } from './check-replies.ts';
 import { type Ability, RandomClients } from './clients.ts';
 
@@ -16,7 +16,11 @@ export const anyRequests = ({ seed, seeds }: RandomOptions, count: number, ...ab
     const own = seed + Math.floor(i / count);
     const createRandom = (): Random => new Random(own, `any requests ${abilities} ${i % count}`);
     const size = createRandom().pick([1, 3, 3, 3, 3, 3, 3, 3]);
-    return { ...largeScenario(size, (cluster) => play(cluster, createRandom(), abilities)), seed: own };
+    return {
+      ...leaderlessScenario(size, (cluster) => play(cluster, createRandom(), abilities)),
+      isLarge: true,
+      seed: own,
+    };
   });
 
 function play(cluster: Cluster, random: Random, abilities: readonly Ability[]): void {
@@ -49,7 +53,7 @@ function findLeader(cluster: Cluster): Address {
 /** Returns the next leader, which can be the restarted node. */
 function restartLeader(cluster: Cluster, random: Random, clients: RandomClients, old: Address): Address {
   clients.giveUpOn(old);
-  cluster.crashes(old);
+  cluster.sim.crash(old);
   cluster.loses(() => true);
   cluster.restarts(old);
   return cluster.electsOneOf(random.happens(0.5) ? cluster.sim.nodes : cluster.sim.nodes.toReversed());

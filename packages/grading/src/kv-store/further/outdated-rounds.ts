@@ -4,24 +4,22 @@ import { tryTest } from '../../later-steps.ts';
 import type { MilestoneTest } from '../../suite.ts';
 import { check } from '../check.ts';
 import { get, put } from '../client-requests.ts';
-import { type KvScenario, largeScenario, runScenarios } from '../cluster.ts';
+import { type KvScenario, leaderlessScenario, runScenarios } from '../cluster.ts';
 import { replaced } from '../milestones/replaced-leader.ts';
 import { forReads } from '../node.ts';
 
 /** Always passes: it discards any other failure of its scenario, so it costs no points. */
 export const noteOutdatedRounds: MilestoneTest<KeyValue> = async (stage, ...options) =>
-  void (await tryTest(() => runScenarios(stage, forReads, [reusesItsRounds]), stage, options));
+  void (await tryTest(() => runScenarios(stage, forReads, [{ ...reusesItsRounds, isLarge: true }]), stage, options));
 
 /** n3 receives the rounds of n1 only after n1 has restarted and leads again. Its replies arrive after n1 was replaced. */
-const reusesItsRounds: KvScenario = largeScenario(3, (cluster) => {
+const reusesItsRounds: KvScenario = leaderlessScenario(3, (cluster) => {
   const { sim } = cluster;
   cluster.delays('ConfirmLeader', 'to', 'n3');
   cluster.startsWithOldValue();
   for (let read = 0; read < 10; read++) cluster.reads(cluster.ask('n1', get('x', 'consistent')), 'old');
   const rounds = sim.packets.filter(({ to, message }) => to === 'n3' && message.kind === 'ConfirmLeader');
-  cluster.crashes('n1');
-  cluster.restarts('n1');
-  cluster.elects('n1');
+  cluster.restartsLeader();
   cluster.puts('n1', put('y', 'a'));
   for (const packet of rounds) sim.deliver(packet);
   const replies = sim.packets.filter(({ from, message }) => from === 'n3' && message.kind === 'ConfirmLeaderReply');

@@ -80,7 +80,6 @@ function play(
     cluster.passes(60);
     return asked;
   }
-  cluster.elects('n1');
   for (const value of before) send('n1', writeOf(value), hasRetry ? { session: 's1', seq: 1 } : undefined);
   for (const mode of modes) send('n1', get('x', mode));
   cluster.elects('n2');

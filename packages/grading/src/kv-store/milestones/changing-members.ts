@@ -1,9 +1,11 @@
 /** Tests a leader whose cluster grows or removes it, with correct code for stage 08. */
+
 import type { Address } from '@weekend/protocol';
 import { electionTimeout, membersAt, type ReadMode } from '@weekend/raft';
+import { names } from '../../raft/messages.ts';
 import { event } from '../check.ts';
 import { get, put } from '../client-requests.ts';
-import { type Cluster, type KvScenario, largeScenario, names } from '../cluster.ts';
+import { type Cluster, type KvScenario, largeScenario } from '../cluster.ts';
 import { checkNotRefused } from '../sent-requests.ts';
 
 /** n1 was a majority by itself when it was elected. Later, two new members elect another leader. */

@@ -1,15 +1,16 @@
 /** Runs one stage in the node of a real cluster, with correct code for the other four. The cluster grows and shrinks, takes snapshots and has locks. */
+
 import type { Address } from '@weekend/protocol';
 import { findMissingFeatures, type KeyValue, membersAt, raftNode, type Stages } from '@weekend/raft';
 import { Random } from '@weekend/simulator';
 import { noSession } from '../../kv-store/client-requests.ts';
-import { names } from '../../kv-store/cluster.ts';
 import { KvSimulation } from '../../kv-store/kv-simulation.ts';
 import type { KvShape } from '../../kv-store/simulated-client.ts';
 import { trySeeds } from '../../seeds.ts';
 import { StageError } from '../../stage-errors.ts';
 import type { RandomOptions, RuleViolation } from '../../suite.ts';
 import { commonEvent } from '../../texts/events.ts';
+import { names } from '../messages.ts';
 import { checkOwnWork } from '../own-work/check-own-work.ts';
 import { plainElection } from '../plain-election.ts';
 import { plainKeyValue } from '../plain-key-value.ts';
