@@ -1,4 +1,5 @@
 /** Runs coroutines of the student, watches them, and records what happens. The recorded events are the trace of a failure. */
+
 import { allCoroutinesBlocked, BusyWaitError, type Concurrency } from '@weekend/concurrency';
 import { startRun } from '@weekend/protocol/execution';
 import {
@@ -10,6 +11,7 @@ import {
   watchCall,
 } from '../async-scenario.ts';
 import { CheckFailed } from '../check.ts';
+import { tryTest } from '../later-steps.ts';
 import { isNotWritten, runStageCode, StageError } from '../stage-errors.ts';
 import type { FailureReport, MilestoneTest } from '../suite.ts';
 import { check, event, failure } from './check.ts';
@@ -159,20 +161,17 @@ const maxItemsToShorten = 30;
 /** Returns a test of `items`. If it fails, the test leaves out each item that the mistake does not need. */
 export const shortest =
   <Item>(items: readonly Item[], testWith: (items: readonly Item[]) => Test): Test =>
-  async (...args) => {
-    let [kept, broken] = [items, await testWith(items)(...args)];
+  async (stage, ...options) => {
+    let [kept, broken] = [items, await testWith(items)(stage, ...options)];
     if (!broken || items.length > maxItemsToShorten) return broken;
     for (let i = kept.length - 1; i >= 0 && kept.length > 1; i -= 1) {
       const fewer = kept.toSpliced(i, 1);
-      const other = await Promise.resolve(testWith(fewer)(...args)).catch(ignoreStageError);
+      const other = await tryTest(testWith(fewer), stage, options);
+      if (other instanceof StageError) continue;
       if (other?.mistake?.id === broken?.mistake?.id) [kept, broken, i] = [fewer, other, fewer.length];
     }
     return broken;
   };
-
-function ignoreStageError(error: unknown): undefined {
-  if (!(error instanceof StageError)) throw error;
-}
 
 /** Wraps an error of the student's code in a `StageError`. Returns the grader's errors unchanged. */
 const thrownBy = (error: unknown): Error =>

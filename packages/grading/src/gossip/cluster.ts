@@ -2,7 +2,7 @@
 
 import { formatGossip, type Gossip, gossipNode, type Membership, type State, type Status } from '@weekend/gossip';
 import { type Address, checkHandlers, type Millis, type Protocol } from '@weekend/protocol';
-import type { Fault, Network, Simulation } from '@weekend/simulator';
+import type { Options, Simulation } from '@weekend/simulator';
 import { CheckFailed } from '../check.ts';
 import { formatEvents } from '../failures/format-events.ts';
 import { maxEventLines } from '../failures/shorten-trace.ts';
@@ -13,12 +13,10 @@ import { check, failure } from './check.ts';
 import { withPlainEvents } from './plain-events.ts';
 import { wellFormed } from './well-formed.ts';
 
-export interface Setting {
+export interface Setting extends Pick<Options<Gossip>, 'network' | 'plan'> {
   seed: number;
   simulate: SimulateOptions<Gossip>;
   names: readonly Address[];
-  network?: Network;
-  plan?: readonly Fault[];
 }
 
 /** Checking the handlers makes a run several times slower, so only the first runs do this. The scenarios do it too. */

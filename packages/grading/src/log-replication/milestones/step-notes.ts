@@ -1,8 +1,10 @@
 /** The instructions of stage 04 that only a later step would test. */
+
 import type { AppendEntries, Replication } from '@weekend/raft';
 import { ofKind } from '../../raft/messages.ts';
-import { entriesOf, followerWith, leaderWith } from '../../raft/step-states.ts';
+import { followerWith, leaderWith } from '../../raft/step-states.ts';
 import type { Instruction } from '../../step-notes.ts';
+import { part } from '../follower-tables.ts';
 
 type Instructions = readonly Instruction<Replication>[];
 
@@ -16,15 +18,7 @@ export const setsIndexes: Instructions = (['nextIndex', 'matchIndex'] as const).
   expected: field === 'nextIndex' ? 4 : 0,
 }));
 
-const afterFirstEntry: AppendEntries = {
-  kind: 'AppendEntries',
-  term: 2,
-  leaderId: 'n2',
-  prevLogIndex: 1,
-  prevLogTerm: 1,
-  entries: entriesOf([2]),
-  leaderCommit: 0,
-};
+const afterFirstEntry: AppendEntries = part([1, 2], { term: 2, prev: 1 });
 
 export const putsEntries: Instructions = [
   {

@@ -1,7 +1,7 @@
 /** The mistakes of stage 11, in English. */
 import type { Values } from '../../raft/texts/values.ts';
 import type { MistakeTexts } from '../../texts/texts.ts';
-import type { Calculation, Call, Cause, ErrorReason, Name, RandomUse, Results, WrongResult } from './values.ts';
+import type { Calculation, Call, Cause, Name, RandomUse, Results, WrongResult } from './values.ts';
 
 /** Describes the arguments of a call. Leaves out the random bytes. */
 function got({ name, args: [a, b, c] }: Call): string {
@@ -30,7 +30,10 @@ const resultReasons = ({ expected, polynomial, args }: WrongResult): Record<Calc
   combine: ', the secret from which the test made these shares',
 });
 
-const errorReasons: Record<ErrorReason, string> = {
+/** The reason why a call must throw. */
+export type ErrorReason = keyof typeof errorReasons;
+
+const errorReasons = {
   'divisor-zero': 'nothing can be divided by 0.',
   'empty-secret': 'the secret is empty.',
   'threshold-below-2': '`threshold` must be at least 2. Otherwise a single share reveals the secret.',

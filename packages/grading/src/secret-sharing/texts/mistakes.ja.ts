@@ -1,7 +1,7 @@
 /** The mistakes of stage 11, in Japanese. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
-import type { mistakes as en } from './mistakes.en.ts';
-import type { Calculation, Call, Cause, ErrorReason, Name, WrongResult } from './values.ts';
+import type { ErrorReason, mistakes as en } from './mistakes.en.ts';
+import type { Calculation, Call, Cause, Name, WrongResult } from './values.ts';
 
 function got({ name, args: [a, b, c] }: Call): string {
   const items = a?.slice(1, -1);

@@ -6,18 +6,6 @@ export type Name = keyof SecretSharing & string;
 /** A call of the student's code: as a whole, as in `divide(5, 1)`, and each formatted argument. */
 export type Call = { call: string; name: Name; args: readonly string[] };
 
-/** The reason why a call must throw. */
-export type ErrorReason =
-  | 'divisor-zero'
-  | 'empty-secret'
-  | 'threshold-below-2'
-  | 'threshold-above-shares'
-  | 'too-many-shares'
-  | 'one-share'
-  | 'same-x'
-  | 'different-lengths'
-  | 'x-only';
-
 /** A known mistake that explains a wrong result, or else the function that returned it. */
 export type Cause = 'zero-factor' | 'other-field' | 'constant-last' | 'inexact' | 'out-of-range' | Calculation;
 export type Calculation = Exclude<Name, 'split' | 'refresh'>;
