@@ -102,26 +102,12 @@ export class Client {
 function formsOf(kind: Ask, key: string, value: string, expected: Operation | undefined): [ClientOperation, KvInput] {
   const put = { kind: 'put', key, value, flags: 0 } as const;
   if (kind === 'put') return [put, put];
-  if (kind === 'delete')
-    return [
-      { kind, key },
-      { kind, key },
-    ];
-  if (kind === 'prune')
-    return [
-      { kind: 'delete-tree', prefix: key },
-      { kind: 'delete', key },
-    ];
-  if (kind === 'get')
-    return [
-      { kind, key, mode: 'consistent' },
-      { kind, key },
-    ];
-  if (kind === 'list')
-    return [
-      { kind, prefix: key, mode: 'consistent' },
-      { kind: 'get', key },
-    ];
+  const deletion = { kind: 'delete', key } as const;
+  const read = { kind: 'get', key } as const;
+  if (kind === 'delete') return [deletion, deletion];
+  if (kind === 'prune') return [{ kind: 'delete-tree', prefix: key }, deletion];
+  if (kind === 'get') return [{ ...read, mode: 'consistent' }, read];
+  if (kind === 'list') return [{ kind, prefix: key, mode: 'consistent' }, read];
   // Without a successful put, `swap` expects an index that the key cannot have.
   const [cas, from] =
     kind === 'create' ? [0, null] : [expected?.index ?? 99, expected ? writtenValue(expected.input) : '?'];

@@ -1,10 +1,12 @@
 /** Finds the handler call that caused the harm of a run, by letting a correct solution take over. */
+
 import { type CodeLine, excerptOf } from '@weekend/grading/code-lines';
 import { recordCalls } from '@weekend/protocol/execution';
 import type { Stages, State } from '@weekend/raft';
 import { type Game, replay } from '../game/game.ts';
 import type { HarmKind } from '../game/harm.ts';
 import { boundHandlers, type Handlers, type SearchedStage } from '../game/stages.ts';
+import { observed } from '../game/stand-in.ts';
 import { findHarm, playCalmly } from '../search/search.ts';
 import type { Found } from '../search/shorten.ts';
 
@@ -120,14 +122,8 @@ function listCalls(
   found: Found,
 ): { handler: string; event: number }[] {
   const calls: { handler: string; event: number }[] = [];
-  const observed = Object.entries(handlers).map(([handler, run]) => [
-    handler,
-    (...args: unknown[]): unknown => {
-      calls.push({ handler, event: game.trace.length - 1 });
-      return run(...args);
-    },
-  ]);
-  const game: Game = replay(stagesOf(Object.fromEntries(observed)), found.setup, [], true);
+  const watched = observed(handlers, (handler) => calls.push({ handler, event: game.trace.length - 1 }));
+  const game: Game = replay(stagesOf(watched), found.setup, [], true);
   for (const move of found.moves) game.play(move);
   return calls;
 }
