@@ -1,6 +1,6 @@
 /** Chooses the advice for a node whose data is lost. `cluster replace` needs other nodes, so the only node needs a backup. */
 import { t } from '@weekend/messages/t';
-import { displayPath } from '@weekend/system/paths';
+import { displaySource } from '@weekend/workshop/hand-in/copies';
 import type { Lineup } from '@weekend/workshop/lineup';
 import { adviceKey } from './attach/advice.ts';
 import { clusterCommand } from './cluster-command.ts';
@@ -18,7 +18,7 @@ export const adviseRestore = (config: ClusterConfig): string =>
 /** Puts a warning before `advice` if the student's log store reads the data, because that file can report intact data as damaged. */
 export function warnOfOwnLogStore(lineup: Lineup, advice: string): string {
   const file = listOwnFiles(lineup).find((own) => own === lineup['log-store']);
-  return file ? `${t('data-may-be-intact', { file: displayPath(file) })}\n${advice}` : advice;
+  return file ? `${t('data-may-be-intact', { file: displaySource(file) })}\n${advice}` : advice;
 }
 
 export function explainMissingData(config: ClusterConfig, node: string): string {

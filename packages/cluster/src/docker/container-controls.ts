@@ -27,13 +27,8 @@ export function containerControls(docker: Docker, container: (id: string) => Doc
         if (await isRunning(id)) await container(id).stop({ t: stopTimeoutSeconds });
       }),
 
-    async pause(id) {
-      await container(id).pause();
-    },
-
-    async resume(id) {
-      await container(id).unpause();
-    },
+    pause: (id) => container(id).pause(),
+    resume: (id) => container(id).unpause(),
 
     // Ignores a missing container, because the user may have removed it.
     logs: (id, write, until) =>

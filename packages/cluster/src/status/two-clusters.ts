@@ -4,7 +4,7 @@ import { t } from '@weekend/messages/t';
 import { readTextIfExists } from '@weekend/system/files/atomic-file';
 import { stripControlCharacters } from '@weekend/system/terminal/text';
 import { composeNames, nodeNames } from '../compose/names.ts';
-import { defaultClusterName, readClusterConfig } from '../config/cluster-config.ts';
+import { defaultClusterName, listClusterConfigs } from '../config/cluster-config.ts';
 import { httpPort } from '../container.ts';
 import { type NodeObservation, readNodeStatus } from './cluster-status.ts';
 
@@ -30,7 +30,8 @@ export async function findTwoClusters(folder: string): Promise<string | undefine
   const file = composeNames.map((name) => readTextIfExists(join(folder, name))).find(Boolean) ?? '';
   const ports = [...file.matchAll(new RegExp(`127\\.0\\.0\\.1:(\\d+):${httpPort}\\b`, 'g'))];
   const ofFile = nodeNames(ports.length).map((id, i) => ({ id, http: Number(ports[i]?.[1]) }));
-  for (const nodes of [readOwnNodes(), ofFile]) {
+  const own = listClusterConfigs().find(({ name }) => name === defaultClusterName);
+  for (const nodes of [own?.nodes ?? [], ofFile]) {
     const views = nodes.map(async ({ id, http }) => {
       const view = await readNodeStatus(id, `http://127.0.0.1:${http}`);
       return { id, ...(view && { view }) };
@@ -39,13 +40,4 @@ export async function findTwoClusters(folder: string): Promise<string | undefine
     if (message) return message;
   }
   return undefined;
-}
-
-/** Returns no nodes if the configuration is damaged. The commands of `cluster` report that. */
-function readOwnNodes(): readonly { id: string; http: number }[] {
-  try {
-    return readClusterConfig(defaultClusterName)?.nodes ?? [];
-  } catch {
-    return [];
-  }
 }
