@@ -1,6 +1,6 @@
 /** Tests `--submission` of a cluster and of the generator, without Docker. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeZip } from '@weekend/class-grader/write-zip';
 import { parseYaml } from '@weekend/cluster/compose/document';
@@ -48,6 +48,22 @@ test('a stage that cannot run is named, with the --lineup that replaces it', asy
   expect(stdout + stderr).toMatch(/rules.ts:1.*election of \S+Ada.zip.*--lineup election=reference/s);
   await cluster('down');
   expect(await cluster(...up, '--lineup', 'election=reference')).toMatchObject({ code: 0 });
+});
+
+test('the command that `grade` offers for a cluster names the hand-in', async () => {
+  const archive = join(temporaryFolder(), 'ada.zip');
+  writeFileSync(archive, writeZip([{ name: 'election.ts', data: read(root, 'solutions/03-election/election.ts') }]));
+  const { stdout } = await (await startWorkspace()).weekend('grade', 'election', '--submission', archive);
+  expect(stdout).toMatch(/cluster up 5 --lineup election=\S+ada.zip/);
+});
+
+test('the user’s exercise runs without Docker, also if its folder is a link to another place', async () => {
+  const { basePort, cluster, folder } = await startWorkspace();
+  const [link, target] = [join(folder, 'exercises/03-election'), temporaryFolder()];
+  writeFileSync(join(target, 'election.ts'), read(root, 'solutions/03-election/main-path.ts'));
+  rmSync(link, { recursive: true });
+  symlinkSync(target, link, 'junction');
+  expect(await cluster('up', '1', '--lineup=election=mine', `--base-port=${basePort}`)).toMatchObject({ code: 0 });
 });
 
 function createGenerator() {
