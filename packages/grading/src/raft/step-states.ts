@@ -1,8 +1,7 @@
 /** Creates the states with which the step notes of stages 03 to 05 call a handler. */
 import { bootedState, type Entry, type State, type Term } from '@weekend/raft';
 
-export const entriesOf = (terms: readonly Term[]): Entry[] =>
-  terms.map((term) => ({ term, command: { kind: 'no-op' } }));
+const entriesOf = (terms: readonly Term[]): Entry[] => terms.map((term) => ({ term, command: { kind: 'no-op' } }));
 
 /** Returns n1 as a follower of term 2 in a cluster of three nodes. */
 export const followerWith = (terms: readonly Term[]): State =>
