@@ -81,7 +81,7 @@ test('a seed that does not answer is reported', async () => {
   expect(address).toBe(`127.0.0.1:${port}`);
 });
 
-test('invalid packets and streams are counted, and the member continues', async () => {
+test('invalid packets and streams are ignored, and the member continues', async () => {
   const { member } = await start({ name: 'student' });
   const { port, host } = member.listen;
   const stream = connect({ port, host, localPort: await freePort() });
