@@ -44,6 +44,17 @@ test('files that differ at an equal time are a question, which only their overri
   expect([decided.grade, listActions(decided.counted), decided.counted.overrides]).toEqual(['35', [], undefined]);
 });
 
+test('an edit of an unpacked download is a question, because the next download would undo it', async () => {
+  const { write, run } = createSmallClass();
+  const file = 'class/Ada_7_assignsubmission_file/election.ts';
+  write(file, solution(1));
+  await run({ course: write('course.yaml', 'stages: 3\n'), roster: write('roster.csv', worksheet()) });
+  write(file, solution(2));
+  expect(await run()).toMatchObject({ grade: '', text: expect.stringMatching(/files differ.*override/) });
+  write(file, solution(1));
+  expect((await run()).grade).toBe('10');
+});
+
 test('the suggested points of two stages keep the deduction for lateness', async () => {
   const { write, run } = createSmallClass();
   write('class/HW_ada_attempt_2026-12-03-10-00-00_election.ts', solution(1));

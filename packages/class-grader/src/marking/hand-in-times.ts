@@ -56,8 +56,8 @@ function timesOfAttempts({ system, handIns }: Student, stages: readonly StageRes
 /** Returns which of the two has changed since an earlier run without the other. A new hand-in in Moodle changes both. */
 export function changeOf({ student, person }: Identity, seen: MoodleHandIns): 'files' | 'time' | undefined {
   const [earlier, at] = [person && seen[person.id], timeOf(person)];
-  if (!earlier || !student?.moodleFiles || at === undefined) return undefined;
-  const [hasNewFiles, hasNewTime] = [student.moodleFiles.hash !== earlier.hash, at !== earlier.at];
+  if (!earlier || !student?.moodleHash || at === undefined) return undefined;
+  const [hasNewFiles, hasNewTime] = [student.moodleHash !== earlier.hash, at !== earlier.at];
   if (hasNewFiles === hasNewTime) return undefined;
   return hasNewFiles ? 'files' : 'time';
 }
@@ -68,9 +68,9 @@ const timeOf = (person: Person | undefined): number | undefined => parseSubmissi
 /** Adds the hand-ins whose files and time belong together. */
 export function recordHandIns(all: readonly Identity[], seen: MoodleHandIns): MoodleHandIns {
   const added = all.flatMap(({ student, person }) => {
-    const [files, at] = [student?.moodleFiles, timeOf(person)];
-    if (!files || !person || at === undefined || student?.refused) return [];
-    return [[person.id, { hash: files.hash, at }] as const];
+    const [hash, at] = [student?.moodleHash, timeOf(person)];
+    if (!hash || !person || at === undefined || student?.refused) return [];
+    return [[person.id, { hash, at }] as const];
   });
   return { ...seen, ...Object.fromEntries(added) };
 }
