@@ -6,7 +6,7 @@ import type { MistakeTexts } from '../../texts/texts.ts';
 export const preVote = {
   'no-pre-vote': ({ node, to }: { node: string; to: string }) => ({
     found: `The election timer of ${node} fired, but ${node} sent no PreVote to ${to}.`,
-    expected: `${node} first sends a PreVote to every other node, before each election.`,
+    expected: `${node} first sends a PreVote to every other node, before each election. Otherwise, a node that cannot win raises its term, and disturbs the leader.`,
     hint: 'Does `onElectionTimeout` send a PreVote every time?',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }: Standing & PreVoteCount) => ({

@@ -6,7 +6,8 @@ import type { preVote as en, PreVoteReason } from './pre-vote.en.ts';
 export const preVote: MistakesTranslation<typeof en> = {
   'no-pre-vote': ({ node, to }) => ({
     found: `${node} の選挙タイマーが切れましたが、${to} に PreVote を送っていません。`,
-    expected: '選挙のたびに、まずほかのすべてのノードに PreVote を送ります。',
+    expected:
+      '選挙のたびに、まずほかのすべてのノードに PreVote を送ります。そうしないと、勝てないノードがタームを上げて、リーダーを妨げます。',
     hint: '`onElectionTimeout` は、毎回 PreVote を送っていますか。',
   }),
   'pre-vote-without-majority': ({ votes, size, ...found }) => ({

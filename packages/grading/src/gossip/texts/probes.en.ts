@@ -143,7 +143,7 @@ export const probeMistakes = {
   }),
   'incomplete-round': ({ node, targets }: { node: string; targets: string[] }) => ({
     found: `In one round, ${node} probed ${targets.join(', ')}.`,
-    expected: `each of the ${targets.length} other members once, including suspects.`,
+    expected: `each of the ${targets.length} other members once, including suspects. Otherwise, a crash can stay unnoticed for a long time.`,
     hint: printRound,
     suspect: 'onProbe',
   }),

@@ -129,7 +129,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   }),
   'incomplete-round': ({ node, targets }) => ({
     found: `${node} が 1 ラウンドで調べた相手は ${targets.join('、')} です。`,
-    expected: `\`suspect\` も含め、ほかの ${targets.length} つのメンバーを 1 回ずつ調べます。`,
+    expected: `\`suspect\` も含め、ほかの ${targets.length} つのメンバーを 1 回ずつ調べます。そうしないと、クラッシュに長い間気づかないことがあります。`,
     hint: printRound,
   }),
   'same-order': ({ members, targets }) => ({

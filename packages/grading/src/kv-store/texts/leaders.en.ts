@@ -24,7 +24,8 @@ export const leaders = {
   }),
   'unknown-write-confirmed': ({ node, client, id, index }: Values<'node' | 'client' | 'id', 'index'>) => ({
     found: `${node} replied to ${client} that write ${id} of this client was applied at index ${index}, but no committed entry contains this write.`,
-    expected: 'a node replies with `written` only after this write is committed.',
+    expected:
+      'a node replies with `written` only after this write is committed. Before that, the write can still be lost.',
     hint: 'Which handler sent this reply, for which entry? Does `propose` get the request’s `id`?',
     rule: 'Raft §5.3, §8',
   }),
@@ -84,7 +85,7 @@ export const leaders = {
     found: reads
       ? `The leader n1 got ${reads} reads at once. n1 answered \`${request}\` before any follower had replied.`
       : `The leader n1 could reach only ${reached} of ${size} nodes, including itself. Then a client sent \`${request}\`. n1 answered this read.`,
-    expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader.`,
+    expected: `n1 waits until ${Math.floor(size / 2) + 1} of ${size} nodes confirm that it is still the leader. Otherwise, a newer leader may already have changed the value.`,
     hint: withLeaseHint(
       details.hasRounds
         ? 'Does this read wait for a new round? Each node counts once, and more than half are needed.'

@@ -24,7 +24,8 @@ export const leaders: MistakesTranslation<typeof en> = {
   }),
   'unknown-write-confirmed': ({ node, client, id, index }) => ({
     found: `${node} は ${client} に、書き込み ${id} がインデックス ${index} で適用されたと伝えましたが、その書き込みを含むコミット済みのエントリはありません。`,
-    expected: '`written` は、この書き込みがコミットされてから返信します。',
+    expected:
+      '`written` は、この書き込みがコミットされてから返信します。それまでは、書き込みが失われることがあります。',
     hint: 'この返信は、どのハンドラーが、どのエントリについて送りましたか。`propose` にリクエストの `id` を渡していますか。',
     rule: 'Raft §5.3、§8',
   }),
@@ -69,7 +70,7 @@ export const leaders: MistakesTranslation<typeof en> = {
     found: reads
       ? `リーダー n1 に ${reads} 個の読み取りが同時に届きました。n1 は、どのフォロワーも応答しないうちに \`${request}\` に答えました。`
       : `リーダー n1 が通信できたのは、自分も含めて ${size} ノード中 ${reached} ノードだけです。それでも \`${request}\` に答えました。`,
-    expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。`,
+    expected: `${size} ノード中 ${Math.floor(size / 2) + 1} ノードが、n1 がまだリーダーだと確認するまで待ちます。そうしないと、新しいリーダーがすでに値を変えているかもしれません。`,
     hint: withLeaseHint(
       details.hasRounds
         ? 'この読み取りは新しいラウンドを待っていますか。各ノードを 1 回だけ数え、半分より多くが必要です。'

@@ -231,7 +231,7 @@ export const mistakes = {
   'idle-slot': ({ jobs, job, isRemoved }: { jobs: Values.Ids; job: string; isRemoved: boolean }) => ({
     found: `${reserved(jobs)} Job "${job}" has a task left. \`nextTask\` ${isRemoved ? `removed an unused reservation of job "${job}", so the next call found no task` : `returned without calling \`requestTask\` for job "${job}"`}.`,
     expected: isRemoved
-      ? 'an unused reservation stays in `reservations` for the next call.'
+      ? 'an unused reservation stays in `reservations` for the next call. Otherwise, a worker stays idle while a task waits.'
       : `\`nextTask\` tries one reservation after another, until it gets the task of job "${job}".`,
     hint: 'Which reservations does your loop remove, and when does it stop?',
   }),
