@@ -57,7 +57,7 @@ export const probeMistakes = {
     expected: `${node} lists ${target} as ${expected}. A failed probe only turns alive into suspect, and changes nothing else. Otherwise, one lost ping overrides newer news about ${target}.`,
     hint: known.startsWith('alive')
       ? 'Do you change only the `status` of this entry?'
-      : 'Which line stores this status? Do you check first that the target is still `alive`?',
+      : 'Which line stores this status? Do you check first that the target is still `alive`? If the line is in `onUpdate`, why does the update win?',
     suspect: 'onProbe',
   }),
   'wrong-ack-counts': ({ node, target, sequence }: { node: string; target: string; sequence: number }) => ({

@@ -49,7 +49,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     expected: `${expected} です。確認の失敗は alive を suspect に変えるだけで、ほかは何も変えません。そうしないと、ping が 1 つ失われただけで、${target} についての新しい情報が上書きされます。`,
     hint: known.startsWith('alive')
       ? 'このエントリの `status` だけを変えていますか。'
-      : 'この状態を保存しているのはどの行ですか。その前に、相手がまだ `alive` かを確かめていますか。',
+      : 'この状態を保存しているのはどの行ですか。その前に、相手がまだ `alive` かを確かめていますか。その行が `onUpdate` にあるなら、その更新が勝つのはなぜですか。',
   }),
   'wrong-ack-counts': ({ node, target, sequence }) => ({
     found: `${target} は応答していません。届いたのは別の ping への ack ${sequence} だけですが、${node} は ${target} を疑っていません。`,

@@ -262,7 +262,7 @@ const missingReplies = {
   },
   write: {
     expected: 'the leader commits the write and replies, because it can reach a majority of the nodes.',
-    hint: 'Does `onRequest` propose this write, and store its client? Does `apply` reply for each kind of write, and find this client?',
+    hint: 'Does `onRequest` propose this write, and store its client? Does `apply` reply for each kind of write? Does it find this client, or an old item in `state.kv.writes`?',
   },
 };
 
