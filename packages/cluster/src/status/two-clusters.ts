@@ -3,9 +3,9 @@ import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { readTextIfExists } from '@weekend/system/files/atomic-file';
 import { stripControlCharacters } from '@weekend/system/terminal/text';
+import { parseGeneratedFile } from '../compose/generated-file.ts';
 import { composeNames, nodeNames } from '../compose/names.ts';
 import { defaultClusterName, listClusterConfigs } from '../config/cluster-config.ts';
-import { httpPort } from '../container.ts';
 import { type NodeObservation, readNodeStatus } from './cluster-status.ts';
 
 type Nodes = readonly Pick<NodeObservation, 'id' | 'view'>[];
@@ -28,8 +28,8 @@ export function groupByCluster(nodes: Nodes): string[] {
 /** Asks the nodes of `cluster up`, and those of the compose file in a folder. */
 export async function findTwoClusters(folder: string): Promise<string | undefined> {
   const file = composeNames.map((name) => readTextIfExists(join(folder, name))).find(Boolean) ?? '';
-  const ports = [...file.matchAll(new RegExp(`127\\.0\\.0\\.1:(\\d+):${httpPort}\\b`, 'g'))];
-  const ofFile = nodeNames(ports.length).map((id, i) => ({ id, http: Number(ports[i]?.[1]) }));
+  const { nodes: count = 0, basePort } = parseGeneratedFile(file) ?? {};
+  const ofFile = nodeNames(basePort ? count : 0).map((id, i) => ({ id, http: Number(basePort) + i }));
   const own = listClusterConfigs().find(({ name }) => name === defaultClusterName);
   for (const nodes of [own?.nodes ?? [], ofFile]) {
     const views = nodes.map(async ({ id, http }) => {
