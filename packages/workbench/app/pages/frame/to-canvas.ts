@@ -14,6 +14,7 @@ export async function toCanvas(svg: SVGSVGElement): Promise<HTMLCanvasElement> {
     const style = getComputedStyle(element);
     for (const name of properties.split(' ')) copies[i]?.style.setProperty(name, style.getPropertyValue(name));
   }
+  copy.style.colorScheme = getComputedStyle(svg).colorScheme;
   copy.style.background = getComputedStyle(svg).getPropertyValue('--surface');
   const canvas = document.createElement('canvas');
   for (const side of ['width', 'height'] as const) {
