@@ -83,7 +83,7 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
   ];
   return (
     <>
-      <div class="toolbar">
+      <div class="row toolbar">
         <select aria-label={w.file} value={file} onChange={(event) => (selected.value = event.currentTarget.value)}>
           {Object.keys(files).map((path) => (
             <option key={path} value={path}>

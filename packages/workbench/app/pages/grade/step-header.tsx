@@ -34,7 +34,7 @@ export const StepHeader: FunctionComponent<Position> = (props) => {
           </span>
         )}
       </p>
-      <nav class="step-list" aria-label={w.steps}>
+      <nav class="row step-list" aria-label={w.steps}>
         <Circles {...props} steps={main} />
         {further.length > 0 && <span class="quiet">{w.furtherSteps}</span>}
         <Circles {...props} steps={further} />

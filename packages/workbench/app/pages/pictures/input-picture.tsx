@@ -50,7 +50,7 @@ const Points: FunctionComponent<{ points: readonly Point[] }> = ({ points }) => 
   };
   const [x, up] = [scale('x', 400), scale('y', 170)];
   return (
-    <div class="points">
+    <div class="row points">
       <svg viewBox="0 0 400 170" aria-hidden="true">
         <path d={`M0 ${170 - up(0)}H400M${x(0)} 0V170`} />
         {points.map((point, i) => (

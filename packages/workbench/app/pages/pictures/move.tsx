@@ -12,7 +12,7 @@ export const Move: FunctionComponent<MovePicture> = ({ from, to, input, estimate
   return (
     <>
       {input && (
-        <p class="values">
+        <p class="row values">
           {w.inputs[input.kind]}{' '}
           {input.values.map((value, i) => (
             <code key={i}>{value}</code>
@@ -38,7 +38,7 @@ export const Move: FunctionComponent<MovePicture> = ({ from, to, input, estimate
         )}
       </svg>
       {estimate && (
-        <p class="values">
+        <p class="row values">
           {estimate.parts.map(([kind, ms], i) => (
             <span key={i}>
               {i > 0 && '+ '}

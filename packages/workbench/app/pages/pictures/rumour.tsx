@@ -15,7 +15,7 @@ export const Rumour: FunctionComponent<RumourPicture & PlayerOptions> = ({ membe
       deciding={periods.length - 1}
       beats={periods.map(({ informed }, i) => ({ frameCount: 0, caption: w.caption(i, informed.length, memberCount) }))}
       draw={({ beat }) => (
-        <div class="rumour">
+        <div class="row rumour">
           <Ring memberCount={memberCount} periods={periods.slice(0, beat + 1)} />
           <table>
             <tbody>

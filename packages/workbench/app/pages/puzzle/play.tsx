@@ -70,7 +70,7 @@ export const Play: FunctionComponent<PlayProps> = ({ puzzle, references, moves }
           )
         )}
         {!restored && offered.length === 0 && <p class="puzzle-guide">{w.noMoves}</p>}
-        <div class="buttons">
+        <div class="row">
           <button type="button" aria-disabled={moves.length === 0} data-repeats onClick={() => go(moves.slice(0, -1))}>
             {w.undo}
           </button>

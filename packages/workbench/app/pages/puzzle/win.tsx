@@ -37,7 +37,7 @@ export const Win: FunctionComponent<WinProps> = ({ puzzle, game, restored, shows
           {showsReplay && skipped > 0 && w.skipped(skipped)}
         </p>
       </div>
-      <div class="buttons">
+      <div class="row">
         <button type="button" onClick={onReplay}>
           {showsReplay ? w.withoutRule : w.withRule}
         </button>
