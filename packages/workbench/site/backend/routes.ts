@@ -109,7 +109,3 @@ routes.get('/story/:id', async (c) => {
   const story = question && (await (await grader()).repeatRun(question));
   return story ? c.json(story) : c.notFound();
 });
-routes.get('/told/:stage', async (c) => {
-  const { translateSentence } = await import('../../server/grades/wire-grade.ts');
-  return c.json({ sentence: translateSentence(c.req.param('stage'), c.req.query('sentence') ?? '') });
-});
