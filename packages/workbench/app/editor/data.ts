@@ -15,7 +15,6 @@ export type CompiledFiles = Readonly<Record<string, CompiledFile>>;
 
 export interface EditorStage {
   name: string;
-  exportName: string;
   imports: readonly string[];
   /** The path of the student's file. */
   file: string;

@@ -31,10 +31,10 @@ export async function instrumentCode(name: string): Promise<InstrumentedCode> {
 }
 
 async function learnerModule(stage: EditorStage): Promise<Module> {
-  const { name, file, exportName, imports } = stage;
+  const { name, file, imports } = stage;
   const sources = filesOf(stage);
   const isWritten = sources[file] !== stage.stub;
-  const module: Module = { stage: name, who: 'mine', name, file, exportName, isWritten };
+  const module: Module = { stage: name, who: 'mine', name, file, isWritten };
   const files = isWritten ? await callCompiler('compile', sources) : { [file]: stage.compiledStub };
   try {
     return { ...module, url: linkModules(file, files, imports) };

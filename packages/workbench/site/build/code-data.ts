@@ -1,6 +1,5 @@
 /** Collects the solutions for the playground. */
 import { readFileSync } from 'node:fs';
-import { stageExportName } from '@weekend/protocol';
 import { root } from '@weekend/system/paths';
 import { stages } from '@weekend/workshop/stages';
 import { dirname, join } from 'pathe';
@@ -11,11 +10,7 @@ import { StageCodeLoader } from '../../server/code/stage-code.ts';
 import type { SiteData } from '../data.ts';
 
 export function collectSolutions(): SiteData['solutions'] {
-  const loader = new StageCodeLoader(
-    root,
-    stages.map((stage) => ({ ...stage, exportName: stageExportName(stage.name) })),
-  );
-  const modules = loader
+  const modules = new StageCodeLoader(root, stages)
     .modules()
     .filter(({ who, stage }) =>
       who === 'mutant' ? stageNames.some((name) => name === stage) : who !== 'mine' && who !== 'variant',
