@@ -24,34 +24,19 @@ export async function saveHtml(): Promise<void> {
   const [drawing, exported] = await Promise.all([request({ kind: 'draw' }), request({ kind: 'export' })]);
   if (drawing?.kind !== 'drawing' || exported?.kind !== 'exported') return;
   const picture = (await pictureOf())?.toDataURL('image/png') ?? '';
-  const html = pageOf({
-    picture,
-    diagram: drawLayout(drawing.layout, { language: language.peek() }),
-    json: exported.json,
-    address: linkTo('playground', scene.peek()?.query),
-  });
-  download('run.html', new Blob([html], { type: 'text/html' }));
-}
-
-interface Parts {
-  picture: string;
-  diagram: string;
-  json: string;
-  address: string;
-}
-
-function pageOf({ picture, diagram, json, address }: Parts): string {
+  const address = linkTo('playground', scene.peek()?.query);
   const w = words.peek().beside;
-  return `<!doctype html>
+  const html = `<!doctype html>
 <html lang="${language.peek()}"><meta charset="utf-8"><meta name="viewport" content="width=device-width"><title>${w.aRun}</title>
 <style>body{font:16px/1.5 system-ui,sans-serif;max-width:60rem;margin:2rem auto;padding:0 1rem}img{max-width:36rem;width:100%}pre{overflow:auto;background:#8881;padding:1rem}${lanesStyle}</style>
 <h1>${w.aRun}</h1>
 <p>${w.opensAgain} <code>${escapeHtml(address)}</code></p>
 <img alt="${w.asRing}" src="${picture}">
-${diagram}
-<details><summary>${w.asJson}</summary><pre id="run">${escapeHtml(json)}</pre></details>
+${drawLayout(drawing.layout, { language: language.peek() })}
+<details><summary>${w.asJson}</summary><pre id="run">${escapeHtml(exported.json)}</pre></details>
 </html>
 `;
+  download('run.html', new Blob([html], { type: 'text/html' }));
 }
 
 async function pictureOf(): Promise<HTMLCanvasElement | undefined> {
