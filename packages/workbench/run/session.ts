@@ -20,13 +20,11 @@ const remembered = 240;
 /** The largest number of events per call, if time does not advance. */
 const maxStepsAtOnce = 20_000;
 
-export interface Hooks {
-  /**
-   * Reports what runs next, so that an endless loop in a student's code can be located. Called before every event that
-   * is stored, and from time to time before other events.
-   */
-  about?(frame: Frame): void;
-}
+/**
+ * Reports what runs next, so that an endless loop in a student's code can be located. Called before every event that
+ * is stored, and from time to time before other events.
+ */
+type Reporter = (frame: Frame) => void;
 
 /** The recording of a part of a run. */
 interface Recorded {
@@ -40,7 +38,7 @@ interface Recorded {
 export class Session {
   readonly setup: Setup;
   readonly branches: Branch[];
-  readonly #hooks: Hooks;
+  readonly #about: Reporter | undefined;
   #branch: Branch;
   #frame: Frame;
   /** The recording of the last events, and the one before it. */
@@ -57,9 +55,9 @@ export class Session {
   /** The number of errors that handlers threw before the current command. */
   #failures = 0;
 
-  constructor(setup: Setup, modules: Modules, actions: readonly Action[] = [], hooks: Hooks = {}) {
+  constructor(setup: Setup, modules: Modules, actions: readonly Action[] = [], about?: Reporter) {
     this.setup = setup;
-    this.#hooks = hooks;
+    this.#about = about;
     this.#branch = new Branch(0, Frame.boot(setup, modules), undefined, [...actions]);
     this.branches = [this.#branch];
     this.#frame = this.#record(this.#branch.near(0));
@@ -270,7 +268,7 @@ export class Session {
   #jump(goesOn: (frame: Frame) => boolean, index: number): void {
     const frame = this.#branch.near(index);
     for (let passed = 0; goesOn(frame); passed++) {
-      if (passed % 64 === 0) this.#hooks.about?.(frame);
+      if (passed % 64 === 0) this.#about?.(frame);
       const turn = frame.take(this.#branch.actions);
       if (!turn) break;
       this.#branch.pass(frame, turn);
@@ -307,7 +305,7 @@ export class Session {
   }
 
   #take(): RunEvent | undefined {
-    this.#hooks.about?.(this.#frame);
+    this.#about?.(this.#frame);
     const { events, begins } = this.#recorded;
     const from = events.length;
     const turn: Taken | undefined = this.#frame.take(this.#branch.actions);

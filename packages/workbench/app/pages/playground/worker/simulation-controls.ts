@@ -106,17 +106,14 @@ export class SimulationControls {
   async #open({ run, code, index }: Extract<Command, { kind: 'open' }>): Promise<void> {
     const modules = await this.#modules(run.setup, code);
     this.#machine.about(0, { kind: 'boot' });
-    const session = new Session(run.setup, modules, run.actions, { about: (frame) => this.#about(frame) });
+    const about = ({ index, sim }: Frame): void => this.#machine.about(index, upcoming(sim));
+    const session = new Session(run.setup, modules, run.actions, about);
     this.#run = session;
     this.#lastReported = undefined;
     if (index !== undefined) return session.seek(index);
     // Runs to the end first, so that the slider has all events and actions.
     if (run.events) session.seek(run.events);
     session.goTo(run.moment);
-  }
-
-  #about({ index, sim }: Frame): void {
-    this.#machine.about(index, upcoming(sim));
   }
 
   async #modules(setup: Session['setup'], code: CodeUrls): Promise<Modules> {
