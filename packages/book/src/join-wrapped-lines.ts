@@ -2,21 +2,10 @@
  * Removes the spaces that browsers show for line breaks in Japanese text. Beside Latin words and numbers, the space remains, as in
  * the rest of our Japanese texts.
  */
-
-/** A part of a paragraph in a Markdown renderer. */
-interface Token {
-  type: string;
-  content: string;
-  children: Token[] | null;
-}
-
-/** The part of a Markdown renderer that this file needs. The site and the slides use different renderers. */
-interface Renderer {
-  core: { ruler: { push(name: string, rule: (state: { tokens: Token[] }) => void): void } };
-}
+import type { MarkdownIt, Token } from 'markdown-it';
 
 /** Changes a Markdown renderer so that it joins the lines of a paragraph. */
-export function joinWrappedLines(markdown: Renderer): void {
+export function joinWrappedLines(markdown: MarkdownIt): void {
   markdown.core.ruler.push('joined-lines', ({ tokens }) => {
     for (const { children } of tokens) if (children) join(children);
   });
