@@ -1,6 +1,5 @@
 /** Draws Mermaid's gantt charts, as far as the book uses them: sections, and bars that start at a time or after another bar. */
-import { escapeHtml } from '@weekend/protocol/escape-html';
-import { labelWidth } from '../figures/chart.ts';
+import { labelWidth, line, text } from '../figures/chart.ts';
 
 interface Bar {
   name: string;
@@ -31,7 +30,7 @@ export function gantt(source: string): string {
   const sectionElements = [
     ...(title ? [text(left, 18, title, 'font-weight="600"')] : []),
     ...ticks(end).flatMap((time) => [
-      `<line x1="${x(time)}" x2="${x(time)}" y1="${head}" y2="${bottom}" stroke="var(--diagram-faint)"/>`,
+      line(x(time), head, x(time), bottom),
       text(x(time), bottom + 18, format.replace(/%[SM]/, String(time)), 'text-anchor="middle" class="muted"'),
     ]),
   ];
@@ -59,9 +58,6 @@ function drawBar({ name, from, to }: Bar, top: number, x: (time: number) => numb
   if (x(to) + textWidth < width) return bar + text(x(to) + 6, top + 14.5, name, '');
   return bar + text(x(from) - 6, top + 14.5, name, 'text-anchor="end"');
 }
-
-const text = (x: number, y: number, content: string, attributes: string): string =>
-  `<text x="${x}" y="${y}" font-size="13" fill="var(--diagram-text)" ${attributes}>${escapeHtml(content)}</text>`;
 
 /** Returns at most eight round numbers for the time axis. */
 function ticks(end: number): number[] {

@@ -2,12 +2,10 @@
 import type { Language } from '../languages.ts';
 import { type Figure, svg, text } from './chart.ts';
 import { drawRole, type Role } from './cluster-symbols.ts';
+import { translations as roleNames } from './puzzle-runs.ts';
 
 const translations = {
   en: {
-    follower: 'follower',
-    candidate: 'candidate',
-    leader: 'leader',
     boots: 'start',
     silence: ['election timer', 'fires'],
     nobody: 'timer fires again: next election',
@@ -16,9 +14,6 @@ const translations = {
     newer: 'a newer term',
   },
   ja: {
-    follower: 'フォロワー',
-    candidate: '候補者',
-    leader: 'リーダー',
     boots: '起動',
     silence: ['選挙タイマーが', '切れる'],
     nobody: 'タイマーが再び切れる：次の選挙',
@@ -46,17 +41,17 @@ export const roles: Figure = {
       text(308, 224, labels.hears, 'text-anchor="middle"'),
       arrow('M600 168 C560 320 120 320 98 170'),
       text(360, 300, labels.newer, 'text-anchor="middle"'),
-      ...role(58, 'follower', labels.follower),
-      ...role(292, 'candidate', labels.candidate),
-      ...role(526, 'leader', labels.leader),
+      ...role(58, 'follower', language),
+      ...role(292, 'candidate', language),
+      ...role(526, 'leader', language),
     ]);
   },
 };
 
-const role = (x: number, kind: Role, name: string): string[] => [
+const role = (x: number, kind: Role, language: Language): string[] => [
   `<rect x="${x}" y="112" width="138" height="56" rx="28" fill="var(--diagram-background)" stroke="var(--diagram-accent)" stroke-width="2"/>`,
   drawRole(x + 28, 140, kind, 1, 0.45),
-  text(x + 86, 145, name, 'text-anchor="middle" font-weight="600"'),
+  text(x + 86, 145, roleNames[language][kind], 'text-anchor="middle" font-weight="600"'),
 ];
 
 const arrow = (path: string): string =>
