@@ -6,38 +6,32 @@ import type { FromPiece } from './piece-worker.ts';
 /** The maximum duration of an example in milliseconds. Only an endless loop takes this long. */
 const patience = 10_000;
 
-/** The timeout of each running example. */
-type Running = Map<Worker, ReturnType<typeof setTimeout>>;
-
 /** Returns a function that ends all running examples. */
 export function makeRunnable(chapter: HTMLElement): () => void {
-  const running: Running = new Map();
+  const closed = new AbortController();
   for (const piece of chapter.querySelectorAll<HTMLElement>('.piece[data-code]')) {
     const button = document.createElement('button');
     button.type = 'button';
     button.className = 'small run-piece';
     button.textContent = words.peek().book.run;
-    button.addEventListener('click', () => run(piece, button, running));
+    button.addEventListener('click', () => run(piece, button, closed.signal));
     piece.append(button);
   }
-  return () => {
-    for (const [worker, timer] of running) {
-      worker.terminate();
-      clearTimeout(timer);
-    }
-  };
+  return () => closed.abort();
 }
 
-function run(piece: HTMLElement, button: HTMLButtonElement, running: Running): void {
+function run(piece: HTMLElement, button: HTMLButtonElement, closed: AbortSignal): void {
   const output = outputOf(piece);
   output.textContent = '';
   button.disabled = true;
   const worker = new Worker(new URL('./piece-worker.ts', import.meta.url), { type: 'module' });
   const print = (text: string) => output.append(`${text}\n`);
-  const end = (word: string) => {
+  const stop = (): void => {
     clearTimeout(timer);
     worker.terminate();
-    running.delete(worker);
+  };
+  const end = (word: string) => {
+    stop();
     button.disabled = false;
     button.textContent = words.peek().book.runAgain;
     announce(`${word} ${output.textContent ?? ''}`);
@@ -46,7 +40,7 @@ function run(piece: HTMLElement, button: HTMLButtonElement, running: Running): v
     print(words.peek().book.notEnded(patience / 1000));
     end(words.peek().book.stopped);
   }, patience);
-  running.set(worker, timer);
+  closed.addEventListener('abort', stop);
   worker.addEventListener('message', ({ data }: MessageEvent<FromPiece>) => {
     if (data.kind === 'printed') print(data.text);
     else end(words.peek().book.hasRun);
