@@ -117,7 +117,7 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
       <p id="question-text">
         <Sentence text={text} />
       </p>
-      <div class="choices">
+      <div class="buttons choices">
         {choices.map((each, i) => (
           <button
             key={i}
