@@ -10,7 +10,7 @@ export function draw(code: string, spacing: { layerSpacing?: number } = {}): str
   const source = code.trim();
   return source.startsWith('gantt')
     ? gantt(source)
-    : withoutStyle(renderMermaidSVG(forRenderer(source), { ...looks, ...spacing }), source);
+    : withoutStyle(renderMermaidSVG(source, { ...looks, ...spacing }), source);
 }
 
 /** The colours are CSS variables, which the styles of the site and of the slides define. */
@@ -23,9 +23,6 @@ const looks = {
   nodeSpacing: 28,
   layerSpacing: 48,
 };
-
-/** The renderer supports `<br>`, but not `<br/>`. */
-const forRenderer = (source: string): string => source.replaceAll('<br/>', '<br>');
 
 /**
  * Removes the styles from an SVG, because they would load a font from another server. `drawn.css` contains the styles of all
