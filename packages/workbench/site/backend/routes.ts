@@ -92,12 +92,10 @@ routes.post('/grade/:stage', async (c) => {
   send('code', await listCode());
   return c.json({ ok: true, message: '' }, 202);
 });
-routes.get('/hint/:stage/:milestone', async (c) =>
-  c.json(await (await learner()).openHints(c.req.param('stage'), c.req.param('milestone'), 0)),
-);
-routes.post('/hint/:stage/:milestone', async (c) =>
-  c.json(await (await learner()).openHints(c.req.param('stage'), c.req.param('milestone'), 1)),
-);
+routes.on(['GET', 'POST'], '/hint/:stage/:milestone', async (c) => {
+  const { stage, milestone } = c.req.param();
+  return c.json(await (await learner()).openHints(stage, milestone, c.req.method === 'POST' ? 1 : 0));
+});
 routes.get('/predictions', (c) => c.json(readPredictions()));
 routes.post('/predictions/:stage/:milestone/:choice', (c) => {
   const { stage, milestone, choice } = c.req.param();
