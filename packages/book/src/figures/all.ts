@@ -42,12 +42,11 @@ export const drawings = (): Drawing[] =>
     allFigures.map(({ name, draw }) => ({ file: join(docs, 'figures', language, `${name}.svg`), svg: draw(language) })),
   );
 
-export function drawFigures(): Promise<void> {
+export async function drawFigures(): Promise<void> {
   const figures = drawings();
   for (const { file, svg } of figures) {
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, svg);
   }
   console.log(`${figures.length} figures are in docs/figures.`);
-  return Promise.resolve();
 }
