@@ -120,8 +120,8 @@ function ofBroken(): Notice | undefined {
   return {
     key: 'broken',
     tone: 'bad',
-    title: w.ruleBroken(formatEvent(rule)),
-    lines: [w.stopsHere(formatEvent(rest.join(': ')))],
+    title: w.ruleBroken(rule),
+    lines: [w.stopsHere(rest.join(': '))],
     button: { text: words.value.playground.oneBack, press: () => void back() },
   };
 }
