@@ -1,5 +1,5 @@
 /**
- * Fast versions of `findNonPlainValue` and `findDifference` for handlers that are checked at every call. If they return
+ * Fast versions of `findNonPlainPart` and `findDifference` for handlers that are checked at every call. If they return
  * false, the slower functions decide and describe the problem.
  */
 

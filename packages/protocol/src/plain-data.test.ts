@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { isEqual, isPlain } from './fast-checks.ts';
-import { copyPlainData, findDifference, findNonPlainValue, findSharedObject } from './plain-data.ts';
+import { copyPlainData, findDifference, findNonPlainPart, findSharedObject } from './plain-data.ts';
 
 class Vote {
   granted = true;
@@ -37,11 +37,12 @@ const offenders: [unknown, string][] = [
 
 describe('plain data', () => {
   test.each(plain)('is %s', (_name, value) => {
-    expect(findNonPlainValue(value, 'state')).toBe(undefined);
+    expect(findNonPlainPart(value, 'state')).toBe(undefined);
   });
 
   test.each(offenders)('does not include %o, and the error names its path', (value, sentence) => {
-    expect(findNonPlainValue(value, 'state')).toBe(sentence);
+    const found = findNonPlainPart(value, 'state');
+    expect(`${found?.path} ${found?.problem}`).toBe(sentence);
   });
 
   test('is recognised by the fast check too, except for values that a copy makes plain', () => {

@@ -1,5 +1,5 @@
 /** Tests that two `SharedData` stay equal object by object, and that invalid messages are rejected. */
-import { findNonPlainValue } from '@weekend/protocol';
+import { findNonPlainPart } from '@weekend/protocol';
 import { expect, test } from 'vitest';
 import { NotPlain, type ObjectChange, ProtocolViolation, SharedData } from './shared-data.ts';
 
@@ -106,7 +106,7 @@ test.for([
 ] as const)('%s is not plain data for the judge, and returns as itself after a clean-up', ([, part]) => {
   const [judge, sandbox] = pair();
   const [received] = transfer(sandbox, judge, [{ part }]) as [object];
-  expect(findNonPlainValue(received, 'state')).toMatch(/^state.part/);
+  expect(findNonPlainPart(received, 'state')?.path).toMatch(/^state.part/);
   const ids = judge.table.recentIds();
   for (const side of [judge, sandbox]) side.table.keepOnly(ids);
   expect((transfer(judge, sandbox, [{ ...received }]) as [{ part: unknown }])[0].part).toBe(part);
