@@ -1,16 +1,14 @@
 /** Collects the lines that a child process prints, and waits for one of them. */
-import { createInterface } from 'node:readline';
+import { once } from 'node:events';
+import { createInterface, type Interface } from 'node:readline';
 import type { Readable } from 'node:stream';
 
 export class LineLog {
   readonly lines: string[] = [];
-  readonly #watchers = new Set<() => void>();
+  readonly #reader: Interface;
 
   constructor(stream: Readable) {
-    createInterface(stream).on('line', (line) => {
-      this.lines.push(line);
-      for (const check of this.#watchers) check();
-    });
+    this.#reader = createInterface(stream).on('line', (line) => this.lines.push(line));
   }
 
   has(text: string): boolean {
@@ -23,15 +21,7 @@ export class LineLog {
   }
 
   /** Resolves when at least `lines` lines contain this text, also if they were printed before. */
-  waitFor(text: string, lines = 1): Promise<void> {
-    return new Promise((resolve) => {
-      const check = () => {
-        if (this.count(text) < lines) return;
-        this.#watchers.delete(check);
-        resolve();
-      };
-      this.#watchers.add(check);
-      check();
-    });
+  async waitFor(text: string, lines = 1): Promise<void> {
+    while (this.count(text) < lines) await once(this.#reader, 'line');
   }
 }
