@@ -90,21 +90,20 @@ export class ClientConnection {
       }
       this.#watchPartialFrame();
     } catch (error) {
-      const isClientError =
-        error instanceof OversizedFrame || error instanceof SyntaxError || error instanceof InvalidFrame;
+      const isClientError = error instanceof OversizedFrame || error instanceof SyntaxError;
       if (!isClientError) throw error;
       this.#socket.destroy();
     }
   }
 
   #handleFrame(frame: { to?: unknown; requests?: unknown } | null): void {
-    if (!Array.isArray(frame?.requests)) throw new InvalidFrame();
+    if (!Array.isArray(frame?.requests)) throw new SyntaxError('The frame has no list of requests');
     const { ownId, nodes, post } = this.#options;
     const to = nodes.find((node) => node === (frame.to ?? ownId));
-    if (to === undefined) throw new InvalidFrame();
+    if (to === undefined) throw new SyntaxError('The frame names an unknown node');
     for (const request of frame.requests) {
       const result = validateRequest(request);
-      if (!result) throw new InvalidFrame();
+      if (!result) throw new SyntaxError('The frame contains a malformed request');
       if (result.kind === 'refused') this.send(result);
       else if (to === ownId || this.#programReads.accepts(result.request)) this.#queuedRequests.push(result.request);
       else post(to, result.request);
@@ -165,8 +164,4 @@ export class ClientConnection {
     clearTimeout(this.#frameTimer);
     this.#frameTimer = undefined;
   }
-}
-
-class InvalidFrame extends Error {
-  override name = 'Garbled';
 }
