@@ -64,11 +64,7 @@ export class Transport {
     const socket = connect(to.port, to.host);
     const reply = this.#read(socket);
     socket.write(encodePushPull(state, this.#key));
-    try {
-      return await reply;
-    } finally {
-      socket.destroy();
-    }
+    return reply.finally(() => socket.destroy());
   }
 
   close(): void {
