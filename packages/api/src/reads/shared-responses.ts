@@ -30,16 +30,9 @@ export class SharedResponses {
     const isFull = this.#unsentBytes + body.length > maxUnsentBytes || this.#memory + memory > maxUnsentMemory;
     if (isFull && body.length >= smallSize) throw tooBusy();
     this.#count(body, 1);
-    return this.#writeInTurn(body, write, previous).finally(() => this.#count(body, -1));
-  }
-
-  async #writeInTurn(
-    body: Buffer,
-    write: (body: Buffer) => Promise<unknown>,
-    previous?: Promise<unknown>,
-  ): Promise<void> {
-    await previous;
-    await this.inTurn(Math.min(body.length, maxBytesInProgress), () => write(body));
+    return Promise.resolve(previous)
+      .then(() => this.inTurn(Math.min(body.length, maxBytesInProgress), () => write(body)))
+      .finally(() => this.#count(body, -1));
   }
 
   /** Calls `write` when the queue has room for `size` bytes, and waits for its result without keeping the room. */
