@@ -9,9 +9,7 @@ import type { KitOptions } from '../kit/command.ts';
 import { flagRules } from './flag-rules.ts';
 import { stageArgument } from './stage-argument.ts';
 
-type End = (code: ExitCode) => void;
-
-export function registerFolderCommands(program: Command, end: End): void {
+export function registerFolderCommands(program: Command, end: (code: ExitCode) => void): void {
   program
     .command('join')
     .description(t('help-join'))
