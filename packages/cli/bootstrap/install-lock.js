@@ -4,6 +4,7 @@ import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fail } from './fail.js';
 import { dataFolder } from './places.js';
+import { sendSignal } from './run.js';
 
 /** Calls `install`, or ends the program with a message if another process is installing. */
 export const withInstallLock = async (install) => {
@@ -20,7 +21,7 @@ const acquire = () => {
   const others = readdirSync(dataFolder)
     .map((name) => Number(/^install-(\d+)\.lock$/.exec(name)?.[1]))
     .filter((pid) => pid > 0 && pid !== process.pid);
-  const pid = others.find(isRunning);
+  const pid = others.find((other) => sendSignal(other, 0));
   if (pid)
     fail(
       `Cannot install the packages: process ${pid} is already installing them. Wait for it, and run \`npm start\` again. If no installation is running, delete ${fileOf(pid)}.`,
@@ -32,11 +33,3 @@ const acquire = () => {
 const release = () => rmSync(fileOf(process.pid), { force: true });
 
 const fileOf = (pid) => join(dataFolder, `install-${pid}.lock`);
-
-const isRunning = (pid) => {
-  try {
-    return process.kill(pid, 0);
-  } catch {
-    return false;
-  }
-};
