@@ -8,10 +8,7 @@ import type { TestResults } from './milestone-tests.ts';
 export function classroomResult({ mark, tests, remarks }: TestResults): object {
   const { CLASSROOM, ASSIGNMENT, SUBMISSION_TAG, COMMIT_URL, RELEASE_URL, REVIEW_URL } = process.env;
   // The result has no text of its own, so the remarks stand where the student looks first.
-  const first = Math.max(
-    0,
-    tests.findIndex(({ passed }) => !passed),
-  );
+  const first = tests.find(({ passed }) => !passed) ?? tests[0];
   return {
     schema: 'classroom50/result/v1',
     classroom: CLASSROOM ?? '',
@@ -29,7 +26,7 @@ export function classroomResult({ mark, tests, remarks }: TestResults): object {
       passed,
       score: earned,
       'max-score': possible,
-      output: i === first ? [output, ...remarks, formatMark(mark)].join('\n\n').trim() : output,
+      output: tests[i] === first ? [output, ...remarks, formatMark(mark)].join('\n\n').trim() : output,
     })),
   };
 }
