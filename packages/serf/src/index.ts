@@ -2,6 +2,6 @@
 export { isUsableName } from './address-book.ts';
 export { eventSize, maxEventSize } from './event-fields.ts';
 export { LineLog } from './line-log.ts';
-export { type MemberOptions, SerfMember } from './member.ts';
+export { SerfMember } from './member.ts';
 export { SerfAgent } from './serf-agent.ts';
 export type { ClusterView } from './view.ts';
