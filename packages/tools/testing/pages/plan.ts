@@ -100,11 +100,14 @@ async function stepsOf(page: Document): Promise<Step[]> {
   return commands.flatMap((command): Step | [] => {
     const { line, block, edit } = command;
     const code = block?.code ?? line;
+    // A command in a sentence or a table is no next step, so it needs the ports that Compose still has.
+    const before =
+      !block && line.includes('cluster up') && clusterStart.startsWith('docker') ? ['docker compose down'] : [];
     clusterStart = code.match(startsCluster)?.at(-1) ?? clusterStart;
     const tags = tagsOf(block && usesCluster.test(code) ? `${clusterStart}\n${code}` : code);
     // The test interrupts an endless command, so its output is incomplete.
     const shown = endless.test(code) ? undefined : block?.output;
-    if (shown === undefined) return { edit, lines: [line], tags, shown, language: 'en' };
+    if (shown === undefined) return { edit, lines: [...before, line], tags, shown, language: 'en' };
     const inBlock = commands.filter((each) => each.block === block);
     return command === inBlock[0] ? { edit, lines: inBlock.map((each) => each.line), tags, shown, language } : [];
   });
