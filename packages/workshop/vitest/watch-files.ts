@@ -4,7 +4,7 @@ import { basename, dirname, join } from 'node:path';
 import type { TestProject, Vitest } from 'vitest/node';
 import { isSameFile, root } from '../../system/src/paths.ts';
 import { isModule, listModules } from '../src/files/list-modules.ts';
-import { courseFileNames } from '../src/marks/course-file-names.ts';
+import { courseFileName, courseFileNames } from '../src/marks/course-file-names.ts';
 import { findExerciseFolder } from './exercise-folder.ts';
 
 export function watchFiles(vitest: Vitest, project: TestProject): void {
@@ -13,8 +13,9 @@ export function watchFiles(vitest: Vitest, project: TestProject): void {
     ...(vitest.config.watchTriggerPatterns ?? []),
     { pattern: /./, testsToRun: (file) => findTests(project, file) },
   ];
-  // Inside an exercise's folder, Vite does not watch the root.
-  vitest.vite.watcher.add(courseFileNames.map((name) => join(root, name)));
+  // Inside an exercise's folder, Vite does not watch the root. It can wait for only one missing file per folder.
+  const courses = courseFileNames.map((name) => join(root, name));
+  vitest.vite.watcher.add(courses.find((file) => existsSync(file)) ?? join(root, courseFileName));
   for (const event of ['add', 'unlink']) vitest.vite.watcher.on(event, (file: string) => testAgain(vitest, file));
 }
 
