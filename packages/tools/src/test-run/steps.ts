@@ -120,7 +120,7 @@ const sharedModules = '--no-isolate';
  * from the environment, and another file's stage loader would redirect the imports of the copy.
  */
 const needsOwnModules = (file: string): boolean =>
-  /\bvi\.(stub|useFake)|runInProcess|\bimport\(join\(/.test(read(file));
+  /\bvi\.(stub|useFake)|runInProcess|copyForImports|\bimport\(join\(/.test(read(file));
 
 /** Selects the packages that must compile without the types of Node.js. The quick check covers all other packages. */
 const purePackageFilters = (): string[] =>
