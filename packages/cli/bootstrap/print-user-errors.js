@@ -4,5 +4,7 @@ import { isMainThread } from 'node:worker_threads';
 import { fail } from './fail.js';
 
 process.on('uncaughtExceptionMonitor', (error) => {
-  if (isMainThread && error?.name === 'UserError') fail(error.message, error.message);
+  if (!isMainThread) return;
+  if (error?.name === 'UserError') fail(error.message, error.message);
+  if (error?.name === 'CommandRefused') fail(`Cannot continue: ${error.message}`, `続行できません：${error.message}`);
 });

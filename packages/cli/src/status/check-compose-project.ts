@@ -1,7 +1,9 @@
 /** The part of `npm start` that gives a copied folder its own Compose project. */
+
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { UserError } from '@weekend/system/errors';
+import { t } from '@weekend/messages/t';
+import { formatUserError, UserError } from '@weekend/system/errors';
 import { root } from '@weekend/system/paths';
 import { printWarning } from '@weekend/system/terminal/output';
 
@@ -12,6 +14,6 @@ export async function checkComposeProject(): Promise<void> {
     await (await import('@weekend/cluster/compose/separate-copy')).separateCopy(resolve(root));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
-    printWarning(error.message);
+    printWarning(formatUserError(error, (reason) => t('compose-not-checked', { reason })));
   }
 }

@@ -9,6 +9,7 @@ import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { describeReturn } from '@weekend/workshop/workspace/skip-note';
 import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { formatGradeError } from '../grade/format-grade-error.ts';
 
 /** Returns a note for each stage that still has no grade, or is no longer skipped. */
 export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise<string[]> {
@@ -20,7 +21,7 @@ export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise
     const why = await gradeSubmission({ stage, file: at.studentFile(stage), randomOptions: {} }).then(
       (grade) => saveGrade(grade, files, at),
       (error: unknown) => {
-        if (error instanceof UserError) return error.message;
+        if (error instanceof UserError) return formatGradeError(error);
         throw error;
       },
     );

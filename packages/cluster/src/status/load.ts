@@ -1,8 +1,8 @@
 /** Describes a computer that is too busy for the timeouts of Raft. */
 import { t } from '@weekend/messages/t';
 import { maxTimeoutFactor } from '@weekend/process/flags';
+import type { AdvisedMessage } from '@weekend/system/errors';
 import { adviceKey } from '../attach/advice.ts';
-import { withFlagAdvice } from '../flag-advice.ts';
 import type { RunningCluster } from '../running-cluster.ts';
 import type { NodeObservation } from './cluster-status.ts';
 import { listCrashReasons } from './crash.ts';
@@ -15,11 +15,14 @@ export function describeLoad(
   now: readonly NodeObservation[],
   timeoutFactor = 1,
   before: readonly NodeObservation[] = [],
-): string | undefined {
+): AdvisedMessage | undefined {
   const count = countDelays(now) - countDelays(before);
   if (count < Math.max(1, now.filter(({ view }) => view).length) * minDelaysPerNode) return undefined;
   const factor = Math.min(5 * timeoutFactor, maxTimeoutFactor);
-  return withFlagAdvice(t('diagnosis-overloaded', { count }), t(adviceKey('raise-timeouts', now[0]), { factor }));
+  return {
+    message: t('diagnosis-overloaded', { count }),
+    flagAdvice: t(adviceKey('raise-timeouts', now[0]), { factor }),
+  };
 }
 
 /** Returns the failure, followed by the load if the computer was busy. The failure is first, because the load may not be its cause. */
@@ -27,9 +30,10 @@ export async function appendLoad(
   failure: string,
   cluster: RunningCluster,
   now: readonly NodeObservation[],
-): Promise<string> {
+): Promise<AdvisedMessage> {
   const load = describeLoad(now, cluster.config.timeoutFactor);
-  return load && (await listCrashReasons(cluster, now)).length === 0 ? `${failure} ${load}` : failure;
+  if (!load || (await listCrashReasons(cluster, now)).length > 0) return { message: failure };
+  return { ...load, message: `${failure} ${load.message}` };
 }
 
 /** Returns how often these nodes have waited more than 100 ms for a processor or a disk. */
