@@ -47,7 +47,6 @@ function noting(act: Partial<Election & Replication & KeyValue> = {}) {
 
 const messages: Record<Message['kind'], Message> = {
   LockRequest: { kind: 'LockRequest', id: { session: 's', seq: 1 }, ask: { kind: 'session-list' } },
-  LockSupport: { kind: 'LockSupport', asks: true },
   NodeReply: { kind: 'NodeReply', id: { session: 's', seq: 1 }, answer: { kind: 'unknown' } },
   RequestVote: { kind: 'RequestVote', term: 2, candidateId: 'n2', lastLogIndex: 0, lastLogTerm: 0 },
   RequestVoteReply: { kind: 'RequestVoteReply', term: 2, voteGranted: true },

@@ -75,8 +75,7 @@ async function list(
     isNew: (found) => index === 0 || found.index > index,
     change: (signal) => options.watchers.sessionChange(signal),
   });
-  const isSelected = (each: LockSession): boolean =>
-    (!session || each.key === session) && (!node || each.node === node);
+  const isSelected = (each: LockSession): boolean => !node || each.node === node;
   return {
     result,
     format: node ?? '',

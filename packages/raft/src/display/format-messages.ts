@@ -56,8 +56,6 @@ function describe(message: Message): string {
       return `LockRequest ${formatId(message.id)}${message.ask.kind}`;
     case 'NodeReply':
       return `NodeReply ${formatId(message.id)}${message.answer.kind}`;
-    case 'LockSupport':
-      return `LockSupport ${message.asks ? 'asked' : 'confirmed'}`;
     default:
       // The kind of the message is unknown. Only a script can send such a message.
       return (message satisfies never as { kind: string }).kind;

@@ -5,7 +5,7 @@
 import type { Address } from '@weekend/protocol';
 import type { Pair, Read, Reply, Request } from './client-messages.ts';
 
-/** A `list` that needs only names. A leader of an earlier version ignores `separator` and returns the whole pairs. */
+/** A `list` that needs only names. */
 export type KeyNamesRead = Extract<Read, { kind: 'list' }> & { separator: string };
 
 const marker = 'key-names/';
@@ -31,7 +31,7 @@ export function replyForClient(to: Address, reply: Reply): [Address, Reply] {
 }
 
 /** Returns the keys of sorted pairs. Shortens each key to the first separator after the prefix, and removes duplicates. */
-export function keyNames(pairs: readonly Pair[], { prefix, separator }: KeyNamesRead): string[] {
+function keyNames(pairs: readonly Pair[], { prefix, separator }: KeyNamesRead): string[] {
   const keys = pairs.map(({ key }) => {
     const at = separator === '' ? -1 : key.indexOf(separator, prefix.length);
     return at < 0 ? key : key.slice(0, at + separator.length);

@@ -39,11 +39,8 @@ export function readLearner(
 /** Returns the keys to write. An empty value removes what the key has said. */
 export function listChanges(before: Learner, after: Learner): Entries {
   const changes: Record<string, string> = {};
-  for (const [name, grade] of listChanged(before.grades, after.grades)) {
+  for (const [name, grade] of listChanged(before.grades, after.grades))
     changes[`grades/${name}`] = JSON.stringify(grade);
-    for (const [id, state] of Object.entries({ ...grade.milestones, ...grade.kept }))
-      changes[`progress/${name}/${id}`] = state;
-  }
   for (const [name, start] of listChanged(before.starts, after.starts))
     changes[`steps/${name}`] = serializeStart(start);
   for (const [name, skip] of listChanged(before.skips, after.skips))
@@ -56,14 +53,10 @@ export function listChanges(before: Learner, after: Learner): Entries {
 }
 
 function readGrade(entries: Entries, name: string): SavedGrade | undefined {
-  const states = listBelow(entries, `progress/${name}/`);
   const grade = parseJson(entries[`grades/${name}`] ?? 'null');
-  // Releases up to 0.14.0 write only the other keys. A tab with such a release can still be open.
-  if (
-    isSavedGrade(grade) &&
-    states.every(([id, state]) => (grade.kept?.[id] ?? grade.milestones[id] ?? state) === state)
-  )
-    return grade;
+  if (isSavedGrade(grade)) return grade;
+  // Releases up to 0.14.0 have stored only these keys.
+  const states = listBelow(entries, `progress/${name}/`);
   if (states.length === 0) return undefined;
   const parts = entries[`parts/${name}`]?.split(' ').map((each) => each.split('=')) ?? [];
   return {
