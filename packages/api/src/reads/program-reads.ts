@@ -1,4 +1,4 @@
-/** Serves the lists and the large values that one client program reads, through the queues that HTTP requests use too. */
+/** Serves the long lists and the large values that one client program reads, through the queues that HTTP requests use too. */
 import type { Socket } from 'node:net';
 import { type RejectedRequest, RequestFailed, RequestRefused } from '@weekend/client/gateway';
 import type { Read, Request, RequestId } from '@weekend/raft';

@@ -5,12 +5,12 @@ import { maxBytesInProgress } from '../limits.ts';
 /** The approximate bytes of a key's other fields, and of a session. */
 const overhead = 100;
 
-/** Stops counting at `maxBytesInProgress`, because a read of this size runs alone. */
-export function sizeOfRead(state: State | undefined, read: Read): number {
+/** Stops counting at `limit`. The default is the size from which a read runs alone. */
+export function sizeOfRead(state: State | undefined, read: Read, limit = maxBytesInProgress): number {
   const pairs = state?.kv.machine.pairs ?? [];
   if (read.kind === 'get') return sorted.find(pairs, read.key)?.value.length ?? 0;
   let size = 0;
-  for (let i = sorted.findPosition(pairs, read.prefix); size < maxBytesInProgress; i++) {
+  for (let i = sorted.findPosition(pairs, read.prefix); size < limit; i++) {
     const pair = pairs[i];
     if (!pair?.key.startsWith(read.prefix)) break;
     size += overhead + pair.key.length + ('separator' in read ? 0 : pair.value.length);

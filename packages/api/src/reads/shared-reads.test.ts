@@ -20,7 +20,7 @@ function startNode() {
     if (ask.kind === 'transaction' && name === 'readLocks') expect(isLockRead(ask)).toBe(true);
     return JSON.stringify(ask).includes('stuck') ? new Promise(() => {}) : { index: 5 };
   };
-  const store = { read: respond('read'), readLocks: respond('readLocks'), lock: respond('lock') };
+  const store = { read: respond('read'), readLocks: respond('readLocks'), lock: respond('lock'), highestIndex: 4 };
   const reads = new SharedReads(store as unknown as RetryingClient, 1_000);
   const state: State = { ...bootedState('n1', [], {}), lastApplied: 4, hasCaughtUp: true };
   const sizes = { large: maxBytesInProgress, medium: smallSize, small: smallSize - 1 };
@@ -36,7 +36,7 @@ function startNode() {
     await vi.advanceTimersByTimeAsync(100);
     return requests.splice(0);
   };
-  return { reads, state, sent };
+  return { reads, state, store, sent };
 }
 
 const get = (key: string, mode: Read['mode'] = 'consistent'): Read => ({ kind: 'get', key, mode });
@@ -70,8 +70,22 @@ test('other reads keep their mode, equal ones share a request, and stale ones ne
   await sent();
   for (const read of [get('small'), get('large', 'stale')]) void reads.read(read);
   expect(await sent()).toEqual(['read stale']);
-  const list: Read = { kind: 'list', prefix: 'none', mode: 'stale' };
-  expect([get('small'), get('medium'), list].map((read) => reads.isSmall(read))).toEqual([true, false, false]);
+});
+
+test('a short list skips the queue, unless the node may be behind the leader', () => {
+  const { reads, state, store } = startNode();
+  const list = (prefix: string): Read => ({ kind: 'list', prefix, mode: 'default' });
+  const names = { ...list(''), separator: '' };
+  const findSmall = () =>
+    [get('small'), get('medium'), list('none'), names, list('m')].map((read) => reads.isSmall(read));
+  const onlyTheValue = [true, false, false, false, false];
+  expect(findSmall()).toEqual(onlyTheValue);
+  state.role = { kind: 'follower', leader: 'n2' };
+  expect(findSmall()).toEqual([true, false, true, true, false]);
+  store.highestIndex = 5;
+  expect(findSmall()).toEqual(onlyTheValue);
+  Object.assign(state, { lastApplied: 5, hasCaughtUp: false });
+  expect(findSmall()).toEqual(onlyTheValue);
 });
 
 test('equal transactions share a result only if they change nothing', async () => {

@@ -1,10 +1,10 @@
 /**
- * Runs the reads that can be large or numerous: lists, large values, and the reads of blocking queries. They wait in a queue, and
+ * Runs the reads that can be large or numerous: long lists, large values, and the reads of blocking queries. They wait in a queue, and
  * equal ones share a result. A node serves a large list from its own keys, so that the leader only confirms its index.
  */
 import { type LockResult, type ReadResult, RequestFailed, type RetryingClient } from '@weekend/client/gateway';
 import { findDifference } from '@weekend/protocol';
-import { isLockRead, type LockOperation, type Read, type State } from '@weekend/raft';
+import { isLockRead, type LockOperation, leaderOf, type Read, type State } from '@weekend/raft';
 import { largeSize, maxBytesInProgress, smallSize } from '../limits.ts';
 import { sizeOfLockOperation, sizeOfRead } from './read-size.ts';
 import { WorkQueue } from './work-queue.ts';
@@ -34,7 +34,7 @@ export class SharedReads {
 
   /** Returns whether the read is so cheap that it needs no queue. */
   isSmall(read: Read): boolean {
-    return read.kind === 'get' && sizeOfRead(this.state, read) < smallSize;
+    return (read.kind === 'get' || this.#isUpToDate()) && sizeOfRead(this.state, read, smallSize) < smallSize;
   }
 
   async read(given: Read): Promise<ReadResult> {
@@ -80,6 +80,12 @@ export class SharedReads {
     if (last && !findDifference(last.pairs, result.pairs, 'pairs')) return last;
     this.#last = { of, result: new WeakRef(result) };
     return result;
+  }
+
+  /** Returns false if this node may be behind the leader. Then a list can be much longer than the node's own keys suggest. */
+  #isUpToDate(): boolean {
+    const { state } = this;
+    return state?.hasCaughtUp === true && leaderOf(state) !== null && state.lastApplied >= this.#store.highestIndex;
   }
 
   #sizeOf(read: Read): number {
