@@ -23,7 +23,7 @@ console.log(`Means of ${seeds.length} seeds, and their range.\n`);
 compareSparrow();
 const trace = readTrace();
 if (trace) packTrace(trace);
-else console.log('\nSkipped the cluster trace of Alibaba: see "Public data" in docs/MAINTAINING.md.');
+else console.log('\nSkipped the cluster trace of Alibaba: see "Public data" in packages/tools/README.md.');
 
 function compareSparrow(): void {
   const runs = seeds.map((seed) => {
