@@ -1,6 +1,6 @@
 /** Decides which files of the course the book, the site, a kit and a starter may contain. Any other file can be the mentor's own. */
 import { existsSync, readFileSync } from 'node:fs';
-import { join, posix } from 'node:path';
+import { dirname, join, posix } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
 import { displayPath } from '@weekend/system/paths';
@@ -29,9 +29,19 @@ export function requirePublic(files: readonly string[], isPublic: IsPublic): voi
   if (paths.length > 0) throw new UserError(t('hand-out-untracked', { files: formatPaths(paths.sort()) }));
 }
 
-/** Returns Git's output, or undefined if `folder` has no `.git`. Throws with Git's message if Git fails. */
+/** Returns Git's output, or undefined if Git does not track `folder`. Throws with Git's message if Git fails. */
 export function runGit(folder: string, ...args: string[]): string | undefined {
-  if (!existsSync(join(folder, '.git'))) return undefined;
+  // Another repository around the folder counts only if it tracks a file of the folder.
+  const isTracked =
+    existsSync(join(folder, '.git')) || (isInRepository(folder) && readGit(folder, ['ls-files']) !== '');
+  return isTracked ? readGit(folder, args) : undefined;
+}
+
+/** Does not ask Git, because on a Mac without Git, each call opens a dialog. */
+export const isInRepository = (folder: string): boolean =>
+  existsSync(join(folder, '.git')) || (dirname(folder) !== folder && isInRepository(dirname(folder)));
+
+function readGit(folder: string, args: readonly string[]): string {
   const { status, stdout, stderr, error } = runProgram('git', args, { cwd: folder, maxBuffer: Infinity });
   if (status !== 0) throw new UserError(t('hand-out-git-failed', { why: error?.message ?? stderr.trim() }));
   return stdout;
