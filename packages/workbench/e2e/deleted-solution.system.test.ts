@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { visit } from './visit.ts';
 import { openWhole } from './whole-repository.ts';
 
-test('the page and the comparison name a deleted solution, until it is restored', {
+test('the page names a deleted solution and offers no comparison, until it is restored', {
   timeout: 300_000,
   tags: ['browser'],
 }, async (context) => {
@@ -14,7 +14,9 @@ test('the page and the comparison name a deleted solution, until it is restored'
   const { page } = await visit(context, `${whole.link}#/grade/election`);
   await page.locator('.cm-editor').waitFor();
   whole.save('election');
-  await page.getByRole('heading', { name: 'Stage 03 is done' }).waitFor();
+  const done = page.getByRole('heading', { name: 'Stage 03 is done' });
+  const compare = page.getByRole('button', { name: 'Compare with the reference solution' });
+  await done.waitFor();
 
   const folder = join(whole.root, 'solutions/03-election');
   const advice = 'git restore solutions/03-election';
@@ -22,11 +24,11 @@ test('the page and the comparison name a deleted solution, until it is restored'
   renameSync(folder, `${folder}-away`);
   await page.reload();
   await notice.waitFor();
-  await page.getByRole('button', { name: 'Compare with the reference solution' }).click();
-  await page.getByRole('dialog').getByText(advice).waitFor();
+  await done.waitFor();
+  expect(await compare.count()).toBe(0);
 
   renameSync(`${folder}-away`, folder);
   await page.reload();
-  await page.locator('.cm-editor').waitFor();
+  await compare.waitFor();
   expect(await notice.count()).toBe(0);
 });

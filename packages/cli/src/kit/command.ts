@@ -20,6 +20,7 @@ export async function kit(folder: string, { platforms, json = false }: KitOption
     print(
       [
         formatCourse(await loadCourse()),
+        t('readers-of-kit'),
         t('kit-made', { folder: made.folder, archive: made.archive }),
         t('kit-keys', { keys: made.keys }),
       ].join('\n'),

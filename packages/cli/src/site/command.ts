@@ -23,6 +23,7 @@ export async function site(path: string): Promise<ExitCode> {
   requirePublic(listRequiredFiles(['docs/book/*/*.md', 'solutions/*/mutants/**/*.ts']), findPublicFiles(root));
   await writeSite(folder, { ...createWorkbenchBackend(course), stages: () => listCards(viewNewLearner(), course) });
   print(formatCourse(course));
+  print(t('readers-of-site'));
   print(t('site-written', { folder }));
   return exitCodes.passed;
 }

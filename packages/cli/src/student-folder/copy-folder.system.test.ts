@@ -5,24 +5,28 @@ import { root } from '@weekend/system/paths';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { findPublicFiles, runGit } from '@weekend/workshop/files/public-files';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { expect, test } from 'vitest';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { type Repository, repository } from '../../testing/update/repository.ts';
 import { CourseCopy } from './copy-folder.ts';
 
 const shared = ['.vscode/tasks.json', 'docs/API.md', 'exercises/03-election/README.md', 'exercises/tsconfig.json'];
 const withheld = ['.vscode/settings.json', 'docs/mentor/answers.md', 'exercises/own/lib/ballot.ts'];
 const courses = ['docs/course.private.yaml', 'exercises/course.yaml'];
-const drafts = ['docs/exam/answers.md', 'exercises/03-election/election-solved.ts'];
+const drafts = ['docs/exam/answers.md', 'exercises/03-election/notes.md'];
 
 const emptyFiles = (paths: readonly string[]): Record<string, string> =>
   Object.fromEntries(paths.map((path) => [path, '']));
 
-function copyCourse({ path }: Repository, origin?: 'npm'): { files: string[]; leftOut: string[]; target: string } {
+function copyCourse(
+  { path }: Repository,
+  origin?: 'npm',
+): { files: string[]; leftOut: string[]; ownModules: string[]; target: string } {
   const target = temporaryFolder();
   const copy = new CourseCopy(path, target, findPublicFiles(path, origin));
   for (const name of ['.vscode', 'docs', 'exercises']) copy.add(name);
   const files = globSync(['.vscode/*', '{docs,exercises}/**/*.*'], { cwd: target });
-  return { files: files.sort(), leftOut: copy.leftOut.sort(), target };
+  return { files: files.sort(), leftOut: copy.leftOut.sort(), ownModules: copy.ownModules.sort(), target };
 }
 
 test('copies the tracked files, except the mentor’s guide, protocols, settings and course', () => {
@@ -36,6 +40,44 @@ test('copies the tracked files, except the mentor’s guide, protocols, settings
   expect([files, leftOut]).toEqual([[...shared, ...handouts].sort(), [...courses, ...drafts].sort()]);
   expect(globSync('docs/exam', { cwd: target })).toEqual([]);
   expect(copyCourse(course, 'npm')).toMatchObject({ files, leftOut });
+});
+
+test.for([undefined, 'npm'] as const)('leaves out the modules that no original stub imports (origin: %s)', (origin) => {
+  const stub = vi.spyOn(workspacePaths, 'originalStub').mockReturnValue("import './given.ts';");
+  onTestFinished(() => stub.mockRestore());
+  const course = repository(temporaryFolder());
+  const inStage = (files: Record<string, string>): Record<string, string> =>
+    Object.fromEntries(Object.entries(files).map(([name, text]) => [`exercises/03-election/${name}`, text]));
+  const handouts = inStage({
+    'election.ts': "export * from './mine.ts';",
+    'election.test.ts': "import './mine.ts';",
+    'given.ts': "import './lib/given.js';",
+    'lib/given.js': '',
+    'more.test.ts': "import './election.ts';\nimport './given.ts';",
+    'worksheet.md': '',
+  });
+  const own = inStage({ 'mine.ts': '', 'lib/votes.mjs': '', 'mine.test.ts': "import './mine.ts';" });
+  course.write({ ...emptyFiles(shared), ...handouts, ...own });
+  if (origin === undefined) {
+    course.git('init');
+    course.git('add', '--all');
+  }
+  expect(copyCourse(course, origin)).toMatchObject({
+    files: [...shared, ...Object.keys(handouts)].sort(),
+    ownModules: Object.keys(own).sort(),
+    leftOut: [],
+  });
+});
+
+test('a course in a subfolder of a repository hands out its tracked files, and names that repository’s commit', () => {
+  const outer = repository(temporaryFolder());
+  outer.git('init');
+  const course = repository(join(outer.path, 'raft'));
+  course.write(emptyFiles([...shared, 'docs/lab.md']));
+  outer.commit({ 'docs/exam/answers.md': '' });
+  course.write(emptyFiles(drafts));
+  expect(copyCourse(course)).toMatchObject({ files: [...shared, 'docs/lab.md'].sort(), leftOut: drafts });
+  expect(runGit(course.path, 'rev-parse', 'HEAD')).toMatch(/^[0-9a-f]{40}/);
 });
 
 test('a commit that npm packs without Git keeps its handouts, but not the mentor’s guide or course', () => {
@@ -59,6 +101,7 @@ test.for([
 test('without Git, copies the stages and the linked pages, also inside another repository', () => {
   const outer = repository(temporaryFolder());
   outer.git('init');
+  outer.commit({ 'notes.md': '' });
   const course = repository(join(outer.path, 'download'));
   course.write(emptyFiles([...shared, ...withheld, ...courses, ...drafts]));
   course.write({
@@ -66,6 +109,7 @@ test('without Git, copies the stages and the linked pages, also inside another r
     'docs/mentor/answers.md': '[Exam](../exam/answers.md)',
   });
   expect(copyCourse(course)).toMatchObject({ files: shared, leftOut: [...courses, ...drafts].sort() });
+  expect(runGit(course.path, 'rev-parse', 'HEAD')).toBeUndefined();
 });
 
 test('a download of this repository hands out the same files as a clone', { tags: ['house-rules'] }, () => {

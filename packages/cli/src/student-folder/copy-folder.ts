@@ -2,6 +2,7 @@
 import { cpSync, lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { IsPublic } from '@weekend/workshop/files/public-files';
+import { isOwnModule } from './own-modules.ts';
 
 /** The mentor's guide, their own protocols such as Paxos, installed files, and the editor's settings with the path of their Node.js. */
 const neverCopied = /^exercises\/own$|^[.]vscode\/settings[.]json$|\/(mentor|node_modules|[.][^/]+)$/;
@@ -9,6 +10,8 @@ const neverCopied = /^exercises\/own$|^[.]vscode\/settings[.]json$|\/(mentor|nod
 export class CourseCopy {
   /** The paths of the files that were left out only because they may be private. */
   readonly leftOut: string[] = [];
+  /** The paths of the modules that were left out because they may contain the mentor's solution. */
+  readonly ownModules: string[] = [];
   readonly #root: string;
   readonly #target: string;
   readonly #isPublic: IsPublic;
@@ -28,6 +31,7 @@ export class CourseCopy {
         .map((name) => `${top}/${name}`)
         .filter(isWanted))
         this.add(path, isWanted);
+    else if (isOwnModule(this.#root, top)) this.ownModules.push(top);
     else if (this.#isPublic(top)) cpSync(file, join(this.#target, top));
     else this.leftOut.push(top);
   }

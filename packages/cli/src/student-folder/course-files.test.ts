@@ -1,11 +1,14 @@
 /** Tests which files of a course a student's folder gets. */
-import { readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { listLockedStages } from '@weekend/workshop/marks/counted';
 import { loadCourse } from '@weekend/workshop/marks/course';
+import { stages } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
-import { writeCourseFiles } from './write-student-folder.ts';
+import { addReadableReferences } from './seal.ts';
+import { formatStarterReaders, writeCourseFiles } from './write-student-folder.ts';
 
 test.for([
   ['agents-md: true', ['AGENTS.md', 'README.ja.md', 'README.md', 'course.yaml']],
@@ -29,4 +32,18 @@ test.for([
   expect(readme).toMatch(lists);
   expect(readme).toContain('(exercises/03-election/election.ts)');
   expect(readme).not.toMatch(/concurrency\.ts|catch-up|<!--/);
+});
+
+test.for([
+  [undefined, [], 'can open all'],
+  ['stages: 3\nunlock: true', [], 'can open all'],
+  ['stages: 3\nbest: { count: 1, of: [7, 9] }', ['election', 'snapshots', 'gossip'], 'count (03, 07, 09)'],
+] as const)('with the rules %j, a starter has no readable copy of %j, and says so', async ([rules, locked, line]) => {
+  const course = rules && (await loadCourse(submission(rules, 'course.yml')));
+  const folder = temporaryFolder();
+  mkdirSync(join(folder, 'solutions'));
+  addReadableReferences(folder, listLockedStages(course));
+  const copies = readdirSync(join(folder, 'solutions/.readable'));
+  expect(stages.map(({ name }) => name).filter((name) => !copies.includes(name))).toEqual(locked);
+  expect(formatStarterReaders(course)).toContain(line);
 });

@@ -6,7 +6,7 @@ import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/system/paths';
 import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
-import { readableReferences } from '../unlock/command.ts';
+import { readableReferences } from '../unlock/solution-lock.ts';
 import { fieldFile, hideField } from './hide-field.ts';
 import { listSolutionFiles, withImports } from './required-files.ts';
 
@@ -29,12 +29,13 @@ export async function sealReferences(targetFolder: string): Promise<void> {
   for (const file of listSolutionFiles()) await sealFile(file, join(targetFolder, relative(root, file)));
 }
 
-/** Adds the reference solutions with their comments and checkpoints, which `weekend unlock` opens without a key. */
-export function addReadableReferences(targetFolder: string): void {
+/** Adds the reference solutions with their comments and checkpoints, which `weekend unlock` opens without a key. Leaves out `locked`. */
+export function addReadableReferences(targetFolder: string, locked: readonly Stage[]): void {
   const folder = join(targetFolder, readableReferences);
   mkdirSync(folder);
   writeFileSync(join(folder, '.gitignore'), '*\n');
-  for (const stage of stages) writeFileSync(join(folder, stage.name), seal(packSolution(stage), key));
+  for (const stage of stages.filter((each) => !locked.includes(each)))
+    writeFileSync(join(folder, stage.name), seal(packSolution(stage), key));
 }
 
 /** Returns the files that `unlock` writes, as JSON. The reference is the last, so that an interrupted `unlock` can be repeated. */

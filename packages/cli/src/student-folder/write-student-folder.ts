@@ -11,6 +11,7 @@ import { t } from '@weekend/messages/t';
 import { root } from '@weekend/system/paths';
 import { pagesOf } from '@weekend/workbench/pages';
 import { findPublicFiles, formatPaths, type IsPublic, requirePublic } from '@weekend/workshop/files/public-files';
+import { listLockedStages } from '@weekend/workshop/marks/counted';
 import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks/course';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -58,12 +59,19 @@ export async function writeStudentFolder(
     );
   const packages = copyPackages(copy, targetFolder);
   if (copy.leftOut.length > 0) printLine(t('hand-out-left-out', { files: formatPaths(copy.leftOut) }));
+  if (copy.ownModules.length > 0) printLine(t('hand-out-own-modules', { files: formatPaths(copy.ownModules) }));
   cpSync(await pagesOf(root, printLine), join(targetFolder, 'packages/workbench/dist'), { recursive: true });
   await sealSuites(targetFolder);
   await sealReferences(targetFolder);
-  addReadableReferences(targetFolder);
+  addReadableReferences(targetFolder, listLockedStages(course));
   writeManifests(targetFolder, packages);
   removeDeadLinks(targetFolder);
+}
+
+/** Returns the lines that say who can read the solutions in a starter of this course. */
+export function formatStarterReaders(course: Course | undefined): string {
+  const numbers = listLockedStages(course).map(({ number }) => number);
+  return numbers.length > 0 ? t('readers-of-course', { stages: numbers.join(', ') }) : t('readers-of-starter');
 }
 
 /** Writes the rules for students, their stages into the READMEs, and the request to coding assistants if the course has one. */

@@ -4,7 +4,7 @@ import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { colorize, wrapText } from '@weekend/system/terminal/text';
 import { passesMainPath } from '@weekend/workshop/main-path';
 import { offerAfterGrade } from '../status/offer-lines.ts';
-import { findLock, isLocked } from '../unlock/command.ts';
+import { canOfferSolution, isLocked } from '../unlock/solution-lock.ts';
 import { describeRound, type Round } from './round.ts';
 
 /** Returns no lines while the student works on this stage. */
@@ -17,7 +17,7 @@ export function roundOffer(round: Round): string[] {
 
 /** Offers the comparison with a locked solution that the student can open without a key. `diff` asks before it opens it. */
 export const lockedCompareOffer = (round: Round): string[] =>
-  findLock(round.stage) === 'confirmation' ? compareOffer(round) : [];
+  isLocked(round.stage) && canOfferSolution(round.stage, ['confirmation']) ? compareOffer(round) : [];
 
 function compareOffer({ stage }: Round): string[] {
   const command = `${weekendCommand()} diff ${stage.name} --against reference`;

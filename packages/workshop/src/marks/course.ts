@@ -30,9 +30,17 @@ export async function loadCourse(given?: string, milestones?: Milestones): Promi
   // Loaded late, so that its libraries do not slow down commands without a course.
   const { parseCourse, parsePrivateFile } = await import('./parse-course.ts');
   const shared = basename(file) === privateName ? findFile([dirname(file)], sharedNames) : undefined;
-  if (shared === undefined) return parseCourse(readText(file), file, milestones);
-  return parsePrivateFile(readText(file), file, parseCourse(readText(shared), shared, milestones), milestones);
+  if (shared === undefined) return parseCourse(readCourseText(file), file, milestones);
+  return parsePrivateFile(
+    readCourseText(file),
+    file,
+    parseCourse(readCourseText(shared), shared, milestones),
+    milestones,
+  );
 }
+
+/** Returns the course's file in the root, whatever the current folder is. */
+export const findFolderCourse = (): string | undefined => findFile([root], sharedNames);
 
 /** Returns the file that a mentor's command loads: the private file if it is beside the shared one. A file of another name stands alone. */
 export function findMentorFile(given?: string): string | undefined {
@@ -80,7 +88,7 @@ export function courseSections(course: Course, counted: readonly Stage[] = cours
   return sections.filter((section) => section.stages.length > 0);
 }
 
-function readText(file: string): string {
+export function readCourseText(file: string): string {
   let bytes: Buffer;
   try {
     bytes = readFileSync(file);

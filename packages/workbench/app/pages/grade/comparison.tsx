@@ -8,7 +8,6 @@ import { words } from '../../messages/words.ts';
 import { Scroller } from '../../scroller.tsx';
 import { Alert } from '../parts/alert.tsx';
 import { Dialog } from '../parts/dialog.tsx';
-import { InlineCode } from '../parts/inline-code.tsx';
 import { getJson, isAnswer, postCommand } from '../server.ts';
 
 const classes: Record<string, string> = { '+': 'added', '-': 'removed', '@': 'quiet' };
@@ -66,9 +65,7 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
   };
   return (
     <form class="column" onSubmit={submit}>
-      <p>
-        <InlineCode text={w.locks[lock](stage)} />
-      </p>
+      <p>{w.locks[lock]}</p>
       <p class="row">
         {lock === 'key' && (
           <label>
@@ -76,7 +73,7 @@ const Unlock: FunctionComponent<{ stage: string; lock: SolutionLock; onOpen(): v
             <input required maxLength={100} value={key} onInput={(event) => (key.value = event.currentTarget.value)} />
           </label>
         )}
-        {lock !== 'mentor' && <button type="submit">{w.open}</button>}
+        <button type="submit">{w.open}</button>
       </p>
       {refusal.value && <Alert text={refusal.value} hasCode />}
     </form>
