@@ -1,6 +1,8 @@
 /**
  * Tests `@weekend/client` with a real cluster: each method, and that no acknowledged write is lost when the leader is killed.
  */
+// @module-tag isolated
+
 import { type Client, connect, RequestFailed, WriteOutcomeUnknown } from '@weekend/client';
 import { freePort } from '@weekend/process/free-ports';
 import { expect, onTestFinished, test, vi } from 'vitest';

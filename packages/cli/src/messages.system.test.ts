@@ -1,4 +1,6 @@
 /** Tests the catalogues of both languages, and how the language is chosen. */
+// @module-tag isolated
+
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -1,4 +1,6 @@
 /** Tests the warnings for a mentor who shares the course through Git, and grades in the same folder. */
+// @module-tag isolated
+
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';

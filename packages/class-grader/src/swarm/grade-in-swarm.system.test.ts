@@ -1,4 +1,6 @@
 /** Tests `class grade --swarm` with an imitated engine: the marks equal those of one machine, or the run names the cause. */
+// @module-tag isolated
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { UserError } from '@weekend/system/errors';

@@ -1,4 +1,5 @@
 /** Tests that the commands which `weekend gossip` advises reach the right member. */
+// @module-tag isolated
 
 import { formatMemberCommand } from '@weekend/serf/commands/member-command';
 import { expect, test } from 'vitest';

@@ -2,6 +2,8 @@
  * Tests that the Japanese error messages for wrong solutions contain no English. This can happen if a message consists
  * of several parts, and each part has a translation but the whole message has none.
  */
+// @module-tag isolated
+
 import { join } from 'node:path';
 import { findMutants } from '@weekend/grading/mutants';
 import { expect, test, vi } from 'vitest';

@@ -1,4 +1,5 @@
 /** Tests `--help` and the errors of the command line in Japanese: they contain no English, and the columns are aligned. */
+// @module-tag isolated
 
 import { en } from '@weekend/messages/en';
 import { ja } from '@weekend/messages/ja';

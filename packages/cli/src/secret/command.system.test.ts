@@ -1,4 +1,5 @@
 /** Tests that shares recover the secret exactly, and that an invalid share is refused with the reason. */
+// @module-tag isolated
 
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

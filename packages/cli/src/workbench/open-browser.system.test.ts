@@ -1,4 +1,6 @@
 /** Tests the systems that cannot use the private redirect page. `one-tab.system.test.ts` tests that page. */
+// @module-tag isolated
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';

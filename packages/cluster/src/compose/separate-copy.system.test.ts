@@ -1,4 +1,5 @@
 /** Tests the Compose project of a copied or renamed folder. Docker and the user's answer are mocks. */
+// @module-tag isolated
 
 import { once } from 'node:events';
 import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

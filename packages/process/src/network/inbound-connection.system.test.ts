@@ -2,6 +2,8 @@
  * Tests that connections without a valid handshake are refused, are counted under the right reason, and do not disturb
  * other connections.
  */
+// @module-tag isolated
+
 import { once } from 'node:events';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { raft, referenceElection, referenceStages } from '../../testing/processes.ts';

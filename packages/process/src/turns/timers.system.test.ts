@@ -1,4 +1,6 @@
 /** Tests that a timer fires once, never early, and never after it was restarted or cleared. */
+// @module-tag isolated
+
 import { once } from 'node:events';
 import { connect, createServer, type Socket } from 'node:net';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';

@@ -6,14 +6,16 @@ import { requirements } from './requirements.ts';
 import { failIfSkipped, formatSlowest, formatSummary, type Result } from './results.ts';
 import { runStep, type StepReport } from './run-step.ts';
 import { longParts, type Part, planSteps, type Step } from './steps.ts';
+import type { TagFilter, Tier } from './tags.ts';
 import { findTestFiles } from './test-files.ts';
 
 interface Options {
   all?: true;
-  rest?: true | Part;
+  rest?: true | Part[];
   changed?: string;
   only?: string[];
   release: boolean;
+  onlyRelease?: true;
   houseRules?: true;
   skips: boolean;
   maySkip?: string[];
@@ -27,12 +29,16 @@ const command: Command = new Command('npm test --')
       .conflicts(['all', 'rest']),
   )
   .addOption(
-    new Option('--rest [part]', 'Run only what a quick run with nothing but Node.js leaves out, or one part of it')
+    new Option(
+      '--rest [parts...]',
+      'Run only what a quick run with nothing but Node.js leaves out, or these parts of it',
+    )
       .choices(longParts)
       .conflicts('all'),
   )
   .option('--only <names...>', 'Run only these test files or steps. A failed run prints their names')
   .option('--no-release', 'Leave out the second tier: the tests with the tag `release`')
+  .addOption(new Option('--only-release', 'Leave out the first tier').conflicts('release'))
   .option('--house-rules', 'Add the house rules, such as complete Japanese and the limits on words')
   .option('--no-skips', 'Count a skipped test as a failure')
   .addOption(
@@ -46,27 +52,34 @@ const options = command.opts<Options>();
 const parts = chooseParts(options);
 const isQuick = parts.join() === 'quick';
 const files = options.changed === undefined ? findTestFiles() : selectFiles(options.changed);
-const excludedTags = [...(options.release ? [] : ['release']), ...(options.houseRules ? [] : ['house-rules'])];
+const filter: TagFilter = { tier: chooseTier(options), hasHouseRules: options.houseRules === true };
 const causes = new Map(requirements.filter(({ isMet }) => !isMet()).map(({ tag, cause }) => [tag, cause]));
 const allowedCauses = options.maySkip?.flatMap((tag) => causes.get(tag) ?? []);
-const plan = planSteps(parts, files, { isComplete: options.changed === undefined, excludedTags });
+const plan = planSteps(parts, files, { isComplete: options.changed === undefined, filter });
 const lists = options.only ? selectSteps(options.only) : plan;
 const failedNames: string[] = [];
 
 console.log(`Running the ${isQuick ? 'quick' : 'long'} tests. Their complete output goes to .results/.`);
 const reports = (await Promise.all(lists.map(runInOrder))).flat();
 const results = reports.flatMap((report) => report.results);
-console.log(`\n${formatSlowest(reports.flatMap(({ durations }) => durations))}\n`);
+const durations = reports.flatMap((report) => report.durations);
+if (durations.length > 0) console.log(`\n${formatSlowest(durations)}\n`);
 if (options.only) console.log('Not run: the tests that --only does not name.');
 else if (isQuick) console.log('Not run: the system tests. `npm test -- --all` adds them.');
-else if (!options.release)
+else if (filter.tier === 'first')
   console.log('Not run: the second tier. `.ci/run --release` and `npm test -- --all` include it.');
+else if (filter.tier === 'second') console.log('Not run: the first tier.');
 console.log(formatSummary(results, formatRepeatCommand(process.argv.slice(2), options.only ?? [], failedNames)));
 process.exitCode = results.some(isFailed) ? 1 : 0;
 
 function chooseParts({ all, rest, changed }: Options): readonly Part[] {
-  if (rest) return rest === true ? longParts : [rest];
+  if (rest) return rest === true ? longParts : rest;
   return all || changed !== undefined ? ['quick', ...longParts] : ['quick'];
+}
+
+function chooseTier({ release, onlyRelease }: Options): Tier {
+  if (onlyRelease) return 'second';
+  return release ? 'both' : 'first';
 }
 
 function selectFiles(base: string): string[] {
@@ -91,7 +104,7 @@ async function runInOrder(steps: readonly Step[]): Promise<StepReport[]> {
   const all: StepReport[] = [];
   for (const step of steps) {
     const start = performance.now();
-    const report = await runStep(step, causes, excludedTags);
+    const report = await runStep(step, causes, filter);
     const reported = options.skips
       ? report.results
       : report.results.map((result) => failIfSkipped(result, allowedCauses));

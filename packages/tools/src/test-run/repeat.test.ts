@@ -12,7 +12,7 @@ const script: Step = { kind: 'script', name: 'unused code', script: 'unused', ma
 function resultsOf(file: string, status: string, ...statuses: string[]): Result[] {
   const assertionResults = statuses.map((status) => ({ fullName: 'works', status, tags: [], failureMessages: [] }));
   const report = { name: join(root, file), startTime: 0, endTime: 1, status, message: '', assertionResults };
-  return resultsOfFile(report, new Map(), []);
+  return resultsOfFile(report, new Map(), { tier: 'both', hasHouseRules: true });
 }
 
 const repeat = (step: Step, results: readonly Result[]): Step[] =>
@@ -35,9 +35,9 @@ test.for([tests, script])('repeats all of $name after a failure without a file',
 });
 
 test('the command keeps the options, and names each remaining failure once', () => {
-  const args = ['--rest', 'docker', '--only', 'a.ts', 'b.ts', '--no-skips'];
+  const args = ['--rest', 'docker', '--only-release', '--only', 'a.ts', 'b.ts', '--no-skips'];
   expect(formatRepeatCommand(args, ['a.ts', 'b.ts'], ['b.ts', 'b.ts'])).toBe(
-    'npm test -- --rest docker --no-skips --only b.ts',
+    'npm test -- --rest docker --only-release --no-skips --only b.ts',
   );
 });
 
@@ -54,7 +54,7 @@ test.each([
     const assertionResults = [{ fullName: 'works', status, tags, failureMessages: [] }];
     return { name: join(root, `a/${status}.ts`), startTime: 0, endTime: 1, status, message: '', assertionResults };
   });
-  const results = reports.flatMap((report) => resultsOfFile(report, new Map(), ['house-rules']));
+  const results = reports.flatMap((report) => resultsOfFile(report, new Map(), { tier: 'both', hasHouseRules: false }));
   const failures = failUntestedNames(tests, names, { results, durations: [], testedFiles: findTestedFiles(reports) });
   expect(findFailedNames(tests, failures)).toEqual(expected);
 });

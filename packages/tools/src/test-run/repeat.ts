@@ -23,7 +23,7 @@ export function failUntestedNames(
   if (results.some(({ kind }) => kind === 'failed')) return [];
   const tested = results.some(({ kind }) => kind === 'passed') ? [idOfStep(step), ...testedFiles] : [];
   const reason =
-    'No test ran: each was skipped or left out.\nThe tag `house-rules` needs --house-rules, and --no-release leaves out the tag `release`.';
+    'No test ran: each was skipped or left out.\nThe tag `house-rules` needs --house-rules, --no-release leaves out the tag `release`, and --only-release needs it.';
   return namesOfStep(step)
     .filter((name) => names.includes(name) && !tested.includes(name))
     .map((name) => ({ kind: 'failed', name, reason }));
@@ -41,6 +41,6 @@ export function formatRepeatCommand(
   only: readonly string[],
   failed: readonly string[],
 ): string {
-  const kept = args.filter((arg) => !arg.startsWith('--only') && !only.includes(arg));
+  const kept = args.filter((arg) => !/^--only(=|$)/.test(arg) && !only.includes(arg));
   return ['npm test --', ...kept, '--only', ...new Set(failed)].join(' ');
 }

@@ -9,6 +9,7 @@ import {
   resultsOfFile,
   resultsOfScript,
 } from './results.ts';
+import type { Tier } from './tags.ts';
 
 const one = (status: string, tags: string[] = []) => ({
   fullName: 'works',
@@ -20,7 +21,7 @@ const resultsOf = (status: string, ...assertionResults: ReturnType<typeof one>[]
   resultsOfFile(
     { name: join(root, 'a.ts'), startTime: 0, endTime: 1, status, message: 'cannot load', assertionResults },
     new Map([['docker', 'no Docker']]),
-    [],
+    { tier: 'both', hasHouseRules: true },
   );
 
 test('the summary has one line per cause, and ends with the failures and the totals', () => {
@@ -58,10 +59,12 @@ test('a skipped test stays skipped only for an allowed cause', () => {
   expect(failIfSkipped(skipped, ['no Docker']).kind).toBe('failed');
 });
 
-test('a test of the second tier counts as skipped only if this tier runs', () => {
+test('a test counts as skipped only if its tier runs', () => {
   const assertionResults = [one('skipped', ['release']), one('skipped', ['docker'])];
   const report = { name: 'a.ts', startTime: 0, endTime: 1, status: 'passed', message: '', assertionResults };
   const causes = new Map([['docker', 'no Docker']]);
-  expect(resultsOfFile(report, causes, ['release'])).toMatchObject([{ kind: 'skipped', cause: 'no Docker' }]);
-  expect(resultsOfFile(report, causes, ['house-rules'])).toMatchObject([{ kind: 'skipped' }, { kind: 'skipped' }]);
+  const resultsIn = (tier: Tier) => resultsOfFile(report, causes, { tier, hasHouseRules: false });
+  expect(resultsIn('first')).toMatchObject([{ kind: 'skipped', cause: 'no Docker' }]);
+  expect(resultsIn('second')).toMatchObject([{ kind: 'skipped', cause: 'see a.ts' }]);
+  expect(resultsIn('both')).toMatchObject([{ kind: 'skipped' }, { kind: 'skipped' }]);
 });

@@ -2,6 +2,7 @@
 import { relative, sep } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
 import { root } from '@weekend/system/paths';
+import { passesFilter, type TagFilter } from './tags.ts';
 
 export type Result =
   | { readonly kind: 'passed' }
@@ -27,14 +28,10 @@ export interface Duration {
 const maxReasonLines = 20;
 
 /** Returns the result of each test in a file. `causes`: for each missing requirement, its tag and its description. */
-export function resultsOfFile(
-  report: FileReport,
-  causes: ReadonlyMap<string, string>,
-  excludedTags: readonly string[],
-): Result[] {
+export function resultsOfFile(report: FileReport, causes: ReadonlyMap<string, string>, filter: TagFilter): Result[] {
   const file = pathOf(report);
   // Vitest reports the tests that a filter has left out as skipped.
-  const selected = report.assertionResults.filter(({ tags }) => !tags.some((tag) => excludedTags.includes(tag)));
+  const selected = report.assertionResults.filter(({ tags }) => passesFilter(tags, filter));
   const results = selected.map(({ fullName, status, tags, failureMessages }): Result => {
     const name = `${file}: ${fullName}`;
     if (status === 'passed') return { kind: 'passed' };

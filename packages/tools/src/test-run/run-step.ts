@@ -15,6 +15,7 @@ import {
 } from './results.ts';
 import { runWithDeadline } from './run-with-deadline.ts';
 import { idOfStep, type Step } from './steps.ts';
+import type { TagFilter } from './tags.ts';
 
 const temp = mkdtempSync(join(tmpdir(), 'weekend-tests-'));
 process.on('exit', () => rmSync(temp, { recursive: true, force: true }));
@@ -36,12 +37,8 @@ export interface StepReport {
   readonly testedFiles: readonly string[];
 }
 
-/** Resolves to the results of the step. For `causes` and `excludedTags`, see `resultsOfFile`. */
-export async function runStep(
-  step: Step,
-  causes: ReadonlyMap<string, string>,
-  excludedTags: readonly string[],
-): Promise<StepReport> {
+/** Resolves to the results of the step. For `causes` and `filter`, see `resultsOfFile`. */
+export async function runStep(step: Step, causes: ReadonlyMap<string, string>, filter: TagFilter): Promise<StepReport> {
   const path = join(root, '.results', idOfStep(step));
   const [logFile, reportFile] = [`${path}.log`, `${path}.json`];
   mkdirSync(dirname(path), { recursive: true });
@@ -62,7 +59,7 @@ export async function runStep(
   }
 
   const files: FileReport[] = existsSync(reportFile) ? JSON.parse(readFileSync(reportFile, 'utf8')).testResults : [];
-  const results = files.flatMap((file) => resultsOfFile(file, causes, excludedTags));
+  const results = files.flatMap((file) => resultsOfFile(file, causes, filter));
   if (exitCode === 0 && step.kind === 'script')
     results.push(...resultsOfScript(step.name, readFileSync(logFile, 'utf8')));
   if (exitCode !== 0 && !results.some(({ kind }) => kind === 'failed')) {

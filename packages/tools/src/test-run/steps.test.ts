@@ -1,36 +1,69 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
-import { longParts, type Part, planSteps } from './steps.ts';
-import { findTestFiles } from './test-files.ts';
+import { longFiles } from '../../testing/long-first.ts';
+import { longParts, type Part, planSteps, type Step } from './steps.ts';
+import type { Tier } from './tags.ts';
+import { findTestFiles, kindOfTest } from './test-files.ts';
 
 const files = findTestFiles();
-const contentsOf = (parts: readonly Part[], hasSecondTier = true) =>
-  planSteps(parts, files, { isComplete: true, excludedTags: hasSecondTier ? [] : ['release'] })
-    .flat()
-    .flatMap((step) => (step.kind === 'tests' ? step.files : step.script));
+const allParts: readonly Part[] = ['quick', ...longParts];
+const read = (file: string): string => readFileSync(join(root, file), 'utf8');
+const stepsOf = (parts: readonly Part[], tier: Tier): Step[] =>
+  planSteps(parts, files, { isComplete: true, filter: { tier, hasHouseRules: true } }).flat();
+const contentsOf = (parts: readonly Part[], tier: Tier = 'both'): string[] =>
+  stepsOf(parts, tier).flatMap((step) => (step.kind === 'tests' ? step.files : step.script));
+const optionsOf = (file: string, tier: Tier): readonly string[] =>
+  stepsOf(allParts, tier).flatMap((step) => (step.kind === 'tests' && step.files.includes(file) ? step.options : []));
+const isFile = (name: string): boolean => name.endsWith('.test.ts');
 
 test('a complete run contains each test file once', () => {
-  expect(
-    contentsOf(['quick', ...longParts])
-      .filter((name) => name.endsWith('.test.ts'))
-      .sort(),
-  ).toEqual(files.toSorted());
+  expect(contentsOf(allParts).filter(isFile).sort()).toEqual(files.toSorted());
 });
 
 test('the parts, run one by one, contain everything that a complete run contains', () => {
-  const inParts = (['quick', ...longParts] as const).flatMap((part) => contentsOf([part]));
-  expect(new Set(inParts)).toEqual(new Set(contentsOf(['quick', ...longParts])));
+  expect(new Set(allParts.flatMap((part) => contentsOf([part])))).toEqual(new Set(contentsOf(allParts)));
+});
+
+test('the parts that `.ci/run --release` accepts contain each system test file once, and no script of the first tier', () => {
+  const parts = /^long_parts=\((.*)\)$/m.exec(read('.ci/run'))?.[1]?.split(' ') as Part[];
+  const inParts = parts.flatMap((part) => contentsOf([part], 'second'));
+  const isSystemTest = (name: string): boolean => kindOfTest(name) !== 'quick';
+  expect(inParts.filter(isSystemTest).sort()).toEqual(files.filter(isSystemTest).sort());
+
+  const scripts = [...contentsOf(allParts, 'first'), ...inParts].filter((name) => !isFile(name));
+  const allScripts = contentsOf(allParts).filter((name) => !isFile(name));
+  expect(scripts.sort()).toEqual(allScripts.sort());
+});
+
+test('the GitHub workflow has a job for each part', () => {
+  expect(read('.github/workflows/test.yml')).toContain(`part: [${longParts.join(', ')}]`);
 });
 
 test('the first tier leaves out a file of the second tier, but not a file with tests of both tiers', () => {
-  const firstTier = contentsOf(longParts, false);
+  const firstTier = contentsOf(longParts, 'first');
   expect(firstTier).not.toContain('packages/tools/src/macos.system.test.ts');
   expect(firstTier).not.toContain('test:nodes');
-  expect(firstTier).toContain('packages/class-grader/src/attacks.system.test.ts');
-  expect(contentsOf(['quick'], false)).toEqual(contentsOf(['quick']));
+  expect(contentsOf(['static'], 'first')).toEqual(['boundaries', 'unused']);
+
+  const mixed = 'packages/class-grader/src/attacks.system.test.ts';
+  expect(optionsOf(mixed, 'first')).toContain('--tags-filter=!release');
+  expect(optionsOf(mixed, 'second')).toContain('--tags-filter=release');
+  expect(optionsOf(mixed, 'both').join()).not.toContain('--tags-filter');
+});
+
+test('a system test shares its modules unless its file has the tag `isolated`', () => {
+  expect(optionsOf('packages/workshop/src/hand-in/foreign-code.system.test.ts', 'both')).not.toContain('--no-isolate');
+  expect(optionsOf('packages/tools/src/test-run/selection.system.test.ts', 'both')).toContain('--no-isolate');
 });
 
 test('the long tests repeat the quick files with house rules, but no other quick file', () => {
   expect(contentsOf(longParts)).toContain('packages/tools/testing/main-path/budget.test.ts');
   expect(contentsOf(longParts)).toContain('packages/tools/testing/checks/rules.test.ts');
   expect(contentsOf(longParts)).not.toContain('packages/tools/testing/checks/manual-length.test.ts');
+});
+
+test('the files that start first exist', () => {
+  expect(longFiles.filter((file) => !files.includes(file))).toEqual([]);
 });

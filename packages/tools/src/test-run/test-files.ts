@@ -9,6 +9,9 @@ export type TestKind = 'quick' | 'system' | 'waiting' | 'solutions' | 'docker' |
 const waiting =
   /^packages\/(serf\/|cli\/src\/gossip\/|cluster\/src\/(scenarios\/|process\/gossip)|api\/src\/.*(blocking|sessions))/;
 
+/** Matches the system tests that grade references, mutants, variants and slips. They need no program besides Node.js. */
+const solutions = /^solutions\/|^packages\/(tools\/src\/(mutation-tests|slips)\/|cli\/src\/grade\/mutants\.)/;
+
 /** Returns whether `npm test` checks the code in `exercises`. Only CI does, because students edit this code in their clones. */
 export const checksExercises = (): boolean => process.env.CI === 'true';
 
@@ -22,6 +25,6 @@ export function kindOfTest(file: string): TestKind {
   if (!file.endsWith('.system.test.ts')) return 'quick';
   if (file.includes('/e2e/')) return 'browser';
   if (file.endsWith('.docker.system.test.ts')) return 'docker';
-  if (/^(solutions|packages\/tools\/src\/mutation-tests)\//.test(file)) return 'solutions';
+  if (solutions.test(file)) return 'solutions';
   return waiting.test(file) ? 'waiting' : 'system';
 }

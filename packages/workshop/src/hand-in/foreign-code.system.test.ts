@@ -1,4 +1,6 @@
 /** Tests which files count as other people's code. */
+// @module-tag isolated
+
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
