@@ -19,3 +19,24 @@ test('an error does not follow one member of a union, if no member fits', async 
     expect.stringContaining("Property 'voteGranted' is missing"),
   ]);
 });
+
+test('an error names a member of a union only if the value’s `kind` selects it', async () => {
+  const code = [
+    "import type { Answer, Read, Request, Write } from '@weekend/raft';",
+    'const whole = (request: Request): Write => request;',
+    'const read = (ask: Read): Write => ask;',
+    "const bare = (world: World<Raft>, answer: Answer) => world.send('c1', answer);",
+    "const put = (): Write => ({ kind: 'put', key: 'x' });",
+    "const lead = (s: State, role: { kind: 'leader' }) => void (s.role = role);",
+    "const unnamed = (world: World<Raft>) => world.send('n2', { term: 1, voteGranted: true });",
+  ];
+  const compiled = await typeCheck(submission(appendToReference(code.join('\n'))), election.imports);
+  expect(compiled.kind === 'compiles' && compiled.warnings?.map(({ message }) => message)).toEqual([
+    "Type 'Request' is not assignable to type 'Write'.",
+    expect.stringMatching(/kind: "get".* is not assignable to type 'Write'\.$/),
+    expect.stringMatching(/^Argument of type 'Answer' .* type 'Message'\.$/),
+    expect.stringContaining('value, flags'),
+    expect.stringContaining('nextIndex, matchIndex'),
+    expect.stringContaining("Property 'kind' is missing"),
+  ]);
+});
