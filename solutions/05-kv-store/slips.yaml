@@ -33,3 +33,9 @@ second-loop-over-writes:
   step: 5
   replace: "for (const { from, id } of state.kv.reads)"
   with: "for (const { from, id } of state.kv.writes)"
+
+# `onDeposed` sends the answer itself, without a `Reply` around it.
+answer-without-reply:
+  step: 5
+  replace: "world.send(from, { kind: 'Reply', id, answer: { kind: 'unknown' } });"
+  with: "world.send(from, { kind: 'unknown' });"

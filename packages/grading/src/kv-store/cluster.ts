@@ -19,7 +19,7 @@ import { formatReply, get, noSession, put } from './client-requests.ts';
 import { formatClientHistory } from './format-history.ts';
 import { avoidedFeatures, inspectEvery, type Needs, replicationThatStepsDown, storeNode } from './node.ts';
 import { clusterLines, type Line, withLines } from './plain-events.ts';
-import { type ClientRequest, describe, noReply, recordReply, waitTogether, wrongValue } from './sent-requests.ts';
+import { type ClientRequest, describe, noReply, recordMessage, waitTogether, wrongValue } from './sent-requests.ts';
 
 export interface KvScenario {
   nodes: readonly Address[];
@@ -105,7 +105,7 @@ export class Cluster {
       timers: 'by clock',
       plan: Object.entries(clocks).map(([node, rate]) => ({ at: 0, kind: 'skew', node, rate })),
       afterTurn: (node, _sim, { sends }) => {
-        for (const { to, message } of sends) if (message.kind === 'Reply') recordReply(this.#asked, node, to, message);
+        for (const { to, message } of sends) if (!nodes.includes(to)) recordMessage(this.#asked, node, to, message);
         if (sends.some(({ message }) => message.kind === 'ConfirmLeader')) this.#lostRounds.delete(node);
         return undefined;
       },

@@ -19,6 +19,7 @@ import type {
 import { lastTerm, logAfter } from '@weekend/raft';
 import { ignoreUnwrittenHandlers } from '../ignore-unwritten.ts';
 import { ofKind } from '../raft/messages.ts';
+import { formatValue } from '../raft/well-formed.ts';
 import { type RandomScenario, runScenarios } from '../scenario.ts';
 import type { RuleViolation } from '../suite.ts';
 import type { TestNode } from '../test-node.ts';
@@ -131,6 +132,8 @@ export class Follower {
     const replies = ofKind('Reply', this.node.sent).filter(({ to }) => to === 'c1');
     const asked = { node: 'n1', request: formatRequest(ask) };
     const [reply] = replies;
+    const other = this.node.sent.findLast(({ to }) => to === 'c1');
+    if (!reply && other) check(false, 'not-a-reply', { ...asked, sent: formatValue(other.message) });
     check(reply !== undefined, 'no-reply', { ...asked, ms: 0 });
     check(replies.length === 1, 'several-replies', { ...asked, replies: replies.length });
     const { id: repliedTo, answer } = reply.message;

@@ -2,8 +2,8 @@
 import type { Address, Millis } from '@weekend/protocol';
 import {
   type Answer,
+  type Message,
   type Read,
-  type Reply,
   type RequestId,
   type State,
   type Term,
@@ -11,6 +11,7 @@ import {
   type Write,
 } from '@weekend/raft';
 import type { CheckFailed } from '../check.ts';
+import { formatValue } from '../raft/well-formed.ts';
 import { check, failure } from './check.ts';
 import { formatId, formatReply, formatRequest, isSameId, keyOf } from './client-requests.ts';
 import type { Clue } from './texts/clues.en.ts';
@@ -25,6 +26,8 @@ export interface ClientRequest {
   /** For each time that the request arrived: its order among all events, and the role and term of the node. */
   attempts: { order: number; isLeader: boolean; term: number }[];
   answers: Answer[];
+  /** The last message other than a `Reply` that its node has sent to the client. */
+  otherMessage?: Message;
   /** Whether it has waited together with another read, if it is a read, or with another write. */
   isOneOfSeveral?: true;
   /** Whether it is a read that is not stale, and the node has answered it at once, before the time in `state.kv.leaseUntil`. */
@@ -62,6 +65,7 @@ export const waitTogether = (a: ClientRequest, b: ClientRequest): boolean =>
 
 /** `state`: the current state of the node that should have replied. `lostIn`: the term in which its last round lost a message. */
 export function noReply(asked: ClientRequest, ms: Millis, state?: State, lostIn?: Term): CheckFailed {
+  if (asked.otherMessage) return failure('not-a-reply', { ...describe(asked), sent: formatValue(asked.otherMessage) });
   const { isLeader, term } = lastAttempt(asked);
   const isNew = state && 'mode' in asked.ask && termAt(state.log, state.commitIndex) !== term;
   const isDeposed = state && (state.currentTerm !== term || state.role.kind !== 'leader');
@@ -140,16 +144,17 @@ export function checkNotRefused(request: ClientRequest): void {
   check(!isRefused, 'unsure-write-refused', { ...values, ...describeFirstReply(request, 'not-leader') });
 }
 
-/** Adds the reply that `node` has sent to the request of `client` to which it belongs. */
-export function recordReply(
-  requests: readonly ClientRequest[],
-  node: Address,
-  client: Address,
-  { id, answer }: Reply,
-): void {
-  const ofClient = requests.filter((each) => each.client === client);
+/** Adds a message that `node` has sent to the request to which it belongs. */
+export function recordMessage(requests: readonly ClientRequest[], node: Address, to: Address, message: Message): void {
+  const ofClient = requests.filter((each) => each.client === to);
   const [first] = ofClient;
   if (!first) return;
+  if (message.kind !== 'Reply') {
+    for (const each of ofClient) if (each.node === node) each.otherMessage = message;
+    return;
+  }
+
+  const { id, answer } = message;
   const asked = ofClient.find((each) => isSameId(id, each.id));
   check(asked !== undefined, 'wrong-request-id', {
     ...describe(first),

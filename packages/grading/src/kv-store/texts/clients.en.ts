@@ -11,6 +11,12 @@ export const clients = {
     ...missingReplies[whyReply(request, role, isRetry)],
     ...(clue && { hint: clues[clue].hint }),
   }),
+  'not-a-reply': ({ node, request, sent }: Asked & Values<'sent'>) => ({
+    found: `A client sent \`${request}\` to ${node}. ${node} sent the client \`${sent}\`, but no \`Reply\`.`,
+    expected: 'a message of the kind `Reply`, with the `id` of the request. A client ignores all other messages.',
+    rule: 'Each request gets one Reply',
+    hint: "Which `world.send` sends this message? Put the answer into a reply: `{ kind: 'Reply', id, answer }`.",
+  }),
   'client-without-reply': ({ client, request, ms }: Values<'client' | 'request', 'ms'>) => ({
     found: `${client} sent \`${request}\` and has no reply ${ms} ms after the last fault.`,
     expected: 'every client gets a reply, because a majority works again, and its nodes can reach each other.',

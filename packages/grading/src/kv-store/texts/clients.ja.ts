@@ -11,6 +11,12 @@ export const clients = {
     ...missingReplies[whyReply(request, role, isRetry)],
     ...(clue && { hint: clues[clue].hint }),
   }),
+  'not-a-reply': ({ node, request, sent }) => ({
+    found: `クライアントが ${node} に \`${request}\` を送りました。${node} はクライアントに \`${sent}\` を送りましたが、\`Reply\` は送りませんでした。`,
+    expected: 'リクエストの `id` を付けた `Reply` を送ります。クライアントは、ほかの種類のメッセージを無視します。',
+    rule: 'どのリクエストにも Reply を 1 つ返す',
+    hint: "このメッセージを送っているのは、どの `world.send` ですか。答えは `{ kind: 'Reply', id, answer }` の形で返信に入れてください。",
+  }),
   'client-without-reply': ({ client, request, ms }) => ({
     found: `${client} は \`${request}\` を送りましたが、最後の障害から ${ms} ms 経っても返信がありません。`,
     expected: '過半数がまた動いていて互いに通信できるので、すべてのクライアントに返信が届きます。',

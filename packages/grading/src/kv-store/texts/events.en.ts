@@ -34,6 +34,7 @@ export const events = {
   'kv-entry': 'entry {index} (term {term})',
   'kv-no-op': 'entry {index} (a no-op of term {term})',
   'kv-no-reply': '{node} sends no reply to this request of {client}',
+  'kv-not-a-reply': '{node} sends {client} the message `{sent}`',
   'kv-other-requests': 'Clients send {count} other requests',
   'kv-earlier-events': '… earlier events, which the replay command shows',
   'kv-starts-round': '{node} sends `ConfirmLeader` with term {term} and round {round}',

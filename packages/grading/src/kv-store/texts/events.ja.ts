@@ -37,6 +37,7 @@ export const events: EventsTranslation<typeof en> = {
   'kv-entry': 'エントリ {index}（ターム {term}）',
   'kv-no-op': 'エントリ {index}（ターム {term} の no-op）',
   'kv-no-reply': '{node} は {client} のこのリクエストに返信しません',
+  'kv-not-a-reply': '{node} が {client} にメッセージ `{sent}` を送ります',
   'kv-other-requests': 'クライアントがほかに {count} 件のリクエストを送ります',
   'kv-earlier-events': '… これより前のイベントは replay コマンドで表示できます',
   'kv-starts-round': '{node} がターム {term}、ラウンド {round} の `ConfirmLeader` を送ります',
