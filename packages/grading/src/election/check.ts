@@ -7,6 +7,7 @@ import { en } from './texts/en.ts';
 const mistakeRules: MistakeRules<typeof en> = {
   'heartbeat-without-effect': () => ({ isNote: true }),
   'repeated-request-refused': () => ({ isNote: true }),
+  'refusal-not-sent': () => ({ isNote: true }),
   'wrong-leader': ({ found, isAfterVote }) => ({ isNote: found === null && isAfterVote === true }),
   'same-timeout': ({ isDeposed }) => ({ isNote: isDeposed === true }),
   'leader-lost': () => ({ onlyIn: 'elects-and-stays' }),

@@ -42,7 +42,7 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
       old-vote-saved timer-restarted timeout-too-long nodes-not-asked reply-with-wrong-term
       unknown-leader wrong-leader`,
     speed: 'asked-after-refusal won-again repeated-request-refused candidate-gave-up',
-    convention: 'asked-itself two-replies',
+    convention: 'asked-itself two-replies refusal-not-sent',
   },
   'log-replication': {
     safety: 'wrong-sender wrong-previous-entry wrong-entries wrong-leader-commit entry-with-new-term old-reply-counted',
@@ -57,7 +57,7 @@ export const mistakePurposes: Readonly<Record<RaftStage, IdsByPurpose>> = {
     safety: `not-linearizable write-not-visible not-refused index-not-higher key-missing key-unexpected
       wrong-pair-field wrong-after-snapshot wrong-reply wrong-value outdated-value uncommitted-value read-without-majority
       repetition-executed different-reply-to-copy result-of-other-write follower-appended`,
-    progress: `no-reply too-many-steps later-reads-delay-earlier wrong-request-id no-leader no-election
+    progress: `no-reply not-a-reply too-many-steps later-reads-delay-earlier wrong-request-id no-leader no-election
       no-service expired-session wrong-leader-named no-result-after-snapshot`,
     speed: 'question-for-each-read',
     convention: `wrong-index index-decreased wrong-write-index wrong-known-leader wrong-last-contact several-replies`,
