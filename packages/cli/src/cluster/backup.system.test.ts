@@ -50,7 +50,7 @@ test('the keys survive an old copy of a disk, a restore, and a replacement in a 
     code: 1,
     stdout: expect.stringMatching(/Nothing commits.*\nn2 has lost data/),
   });
-  await succeed('down');
+  await succeed('down', '--yes');
 
   writeFileSync(join(folder, 'damaged'), readFileSync(join(folder, 'live'), 'utf8').replace('plain', 'plaim'));
   expect((await cluster('up', '2', '--restore=damaged', ...options)).stderr).toContain('is damaged');

@@ -28,7 +28,7 @@ test('`up`, `status` and `down` name the stage that fails its tests', options, a
   await type('kill n1');
   expect(await type('status', 1)).toMatch(new RegExp(`${notice.source} All nodes are stopped`));
   expect(JSON.parse(await type('status --json', 1)).codeNotice).toMatch(new RegExp(notice, 's'));
-  expect(await type('down')).toMatch(/Grading your changed files.*not finished yet.* grade kv-store/);
+  expect(await type('down --yes')).toMatch(/Grading your changed files.*not finished yet.* grade kv-store/);
 });
 
 test(
@@ -42,7 +42,7 @@ test(
     const hold = join(folder, 'exercises/05-kv-store/hold.ts');
     appendFileSync(file, "import './hold.ts';\n");
     writeFileSync(hold, 'while (true);');
-    const down = spawn(process.execPath, [bin, 'cluster', 'down'], { cwd: folder, env });
+    const down = spawn(process.execPath, [bin, 'cluster', 'down', '--yes'], { cwd: folder, env });
     onTestFinished(() => void down.kill());
     const closed = once(down, 'close');
     expect(String(await once(down.stderr, 'data'))).toContain('Grading kv-store');

@@ -15,7 +15,7 @@ test('a file runs in containers, and a partition separates them', { timeout: 600
   const { basePort, folder } = workspace;
   copyFileSync(join(root, '.dockerignore'), join(folder, '.dockerignore'));
   onTestFinished(async () => {
-    await workspace.cluster('down');
+    await workspace.cluster('down', '--yes');
     spawnSync('docker', ['image', 'rm', dockerNameOf(folder)]);
   }, 120_000);
   await startAndBreak(workspace, 'docker');
@@ -25,5 +25,5 @@ test('a file runs in containers, and a partition separates them', { timeout: 600
   expect([await readState(basePort), await readState(basePort + 1)]).toMatchObject([{ value: 'B' }, { value: 'A' }]);
   await expectExit(workspace, 0, 'heal');
   await expectExit(workspace, 0, 'pause n1');
-  await expectExit(workspace, 0, 'down');
+  await expectExit(workspace, 0, 'down --yes');
 });

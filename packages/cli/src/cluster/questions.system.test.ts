@@ -1,6 +1,5 @@
 /** Tests the questions and checks that keep a command from deleting keys. */
-import { spawn, spawnSync } from 'node:child_process';
-import { once } from 'node:events';
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
@@ -45,20 +44,26 @@ test('`down` asks in a terminal even if its output is piped', options, async () 
   expect(await get()).toBe('kept');
 });
 
-test.for(['y\n', ''])('`down` respects a piped "no", and deletes after the input %j', options, async (input) => {
+test.for(['down --yes', 'down </dev/null'])('in a script, only `%s` deletes keys', options, async (command) => {
   const { bin, env, folder, home, put, get } = await startCluster();
-  const pipe = (text: string) =>
-    spawnSync(process.execPath, [bin, 'cluster', 'down'], { cwd: folder, env, input: text }).status;
+  const run = (words: string, input: string) =>
+    spawnSync('sh', ['-c', `"$0" "$1" cluster ${words}; echo "exit $?"; cat`, process.execPath, bin], {
+      cwd: folder,
+      env,
+      input,
+      encoding: 'utf8',
+    });
   await put();
-  expect([pipe('n\n'), pipe('no'), await get()]).toEqual([1, 1, 'kept']);
-  expect([pipe(input), existsSync(home)]).toEqual([0, false]);
+  for (const input of ['y\n', ''])
+    expect(run('down', input)).toMatchObject({ stdout: `exit 2\n${input}`, stderr: expect.stringContaining('--yes') });
+  expect(await get()).toBe('kept');
+  expect(run(command, 'next line\n').stdout).toMatch(/exit 0\nnext line\n$/);
+  expect(existsSync(home)).toBe(false);
 });
 
-test('`down` deletes if its input stays open and silent', options, async () => {
-  const { bin, env, folder, home, put } = await startCluster();
-  await put();
-  const down = spawn(process.execPath, [bin, 'cluster', 'down'], { cwd: folder, env });
-  expect([await once(down, 'exit'), existsSync(home)]).toEqual([[0, null], false]);
+test('`down` deletes an empty store in a script, whose input stays open', options, async () => {
+  const { cluster, home } = await startCluster();
+  expect([(await cluster('down')).code, existsSync(home)]).toEqual([0, false]);
 });
 
 test('`down` does not ask for an empty store', options, async () => {

@@ -58,6 +58,6 @@ test('if `up --sealed` is killed before it shows the shares, the commands advise
   run(up(1), '', [`--import=data:text/javascript,${killAtShares}`]);
   for (const args of [['up'], ['unseal'], ['start', 'n1']])
     expect(run(args).stderr).toMatch(/was interrupted before it showed the keys.*cluster down/);
-  expect((await cluster('down')).code).toBe(0);
+  expect((await cluster('down', '--yes')).code).toBe(0);
   expect([existsSync(home), nodes()]).toEqual([false, []]);
 });

@@ -46,7 +46,7 @@ test('a stage that cannot run is named, with the --lineup that replaces it', asy
   const up = ['up', '1', '--runtime=process', `--base-port=${basePort}`, '--submission', archive];
   const { stdout, stderr } = await cluster(...up);
   expect(stdout + stderr).toMatch(/rules.ts:1.*election of \S+Ada.zip.*--lineup election=reference/s);
-  await cluster('down');
+  await cluster('down', '--yes');
   expect(await cluster(...up, '--lineup', 'election=reference')).toMatchObject({ code: 0 });
 });
 

@@ -20,15 +20,8 @@ export const canAsk = (): boolean => Boolean(process.stdin.isTTY && process.stdo
 /** Returns true only for "yes". Enter alone, and the end of the input, mean "no". */
 export async function confirm(question: string): Promise<boolean> {
   process.stderr.write(`${question} [y/N]${process.stdin.isTTY ? ' ' : '\n'}`);
-  return isYes((await readLine()) ?? '');
-}
-
-/** Returns the next line of the input, or undefined if the input ends or `signal` aborts first. */
-export async function readLine(signal?: AbortSignal): Promise<string | undefined> {
-  const lines = createInterface({ input: process.stdin, signal });
-  const { value } = await lines[Symbol.asyncIterator]().next();
+  const lines = createInterface({ input: process.stdin });
+  const { value: answer = '' } = await lines[Symbol.asyncIterator]().next();
   lines.close();
-  return value;
+  return /^(y|yes|はい)$/i.test(answer.normalize('NFKC').trim());
 }
-
-export const isYes = (answer: string): boolean => /^(y|yes|はい)$/i.test(answer.normalize('NFKC').trim());

@@ -90,6 +90,8 @@ export class ReaderShell {
         .replace(/^curl /, '$&--no-progress-meter ')
         .replace(/weekend cluster up|generate-compose\.ts/, `$& --base-port ${port}`)
         .replace('generate-compose.ts', `$& --subnet 10.${port % 200}.${process.pid % 200}.0/24`)
+        // The reader answers this command's question in a terminal.
+        .replace('weekend cluster down', '$& --yes')
         .replace(/class board( --lan)?/, `class board --port ${port}`)
         .replace('docker compose down', (words) => `${stopInTurn}; ${words}`)
         .replaceAll('docker compose', (words) =>
