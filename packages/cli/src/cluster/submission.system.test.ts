@@ -84,7 +84,11 @@ interface Node {
   environment: { WEEKEND_STAGES: string };
 }
 
-const limits = { cap_drop: ['ALL'], deploy: { resources: { limits: { memory: `${2 ** 30}`, pids: 128 } } } };
+const limits = {
+  cap_drop: ['ALL'],
+  logging: { options: { 'max-size': '10m' } },
+  deploy: { resources: { limits: { memory: `${2 ** 30}`, pids: 128 } } },
+};
 
 test('each build gets only its own hand-in, without the path of the ZIP file', () => {
   const { cwd, generate, readNode } = createGenerator();

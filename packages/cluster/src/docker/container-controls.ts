@@ -1,15 +1,18 @@
 /** The operations on a node's container that are the same for `cluster up` and for Docker Compose. */
 
 import { ignoreNotFound } from '@weekend/system/docker/errors';
-import { followLog, printLog } from '@weekend/system/docker/log-stream';
+import { followLog, readLog } from '@weekend/system/docker/log-stream';
 import type Docker from 'dockerode';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
 import { leaveInTurn } from './leave-in-turn.ts';
 
-type ContainerControls = Pick<RunningCluster, 'kill' | 'stop' | 'pause' | 'resume' | 'logs'>;
+type ContainerControls = Pick<RunningCluster, 'kill' | 'stop' | 'pause' | 'resume' | 'readLog' | 'followLog'>;
 
 /** The maximum time for a node to stop before it is killed, in seconds. */
 const stopTimeoutSeconds = 5;
+
+/** The number of lines in the end of a log. */
+const endLines = 500;
 
 export function containerControls(docker: Docker, container: (id: string) => Docker.Container): ContainerControls {
   const isRunning = async (id: string): Promise<boolean> =>
@@ -30,9 +33,8 @@ export function containerControls(docker: Docker, container: (id: string) => Doc
     pause: (id) => container(id).pause(),
     resume: (id) => container(id).unpause(),
 
-    // Ignores a missing container, because the user may have removed it.
-    logs: (id, write, until) =>
-      until ? followLog(docker, container(id), write, until) : printLog(container(id), write).catch(ignoreNotFound),
+    readLog: (id, part) => readLog(container(id), part === 'end' ? endLines : 'all'),
+    followLog: (id, write, until) => followLog(docker, container(id), write, until),
   };
 }
 

@@ -1,3 +1,4 @@
+import { Readable } from 'node:stream';
 import { UserError } from '@weekend/system/errors';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RunningCluster } from '../running-cluster.ts';
@@ -26,7 +27,7 @@ function watchCluster({
     config: { timeoutFactor, lineup: {} },
     groups,
     listChangedFiles: async (_ids): Promise<string[]> => [],
-    logs: async (_id, write) => write(log),
+    readLog: (_id, _part): AsyncIterable<string> => Readable.from([log]),
   } as RunningCluster;
   let nodes: NodeObservation[] = [];
   const watch = new ProblemWatch(async () => nodes);

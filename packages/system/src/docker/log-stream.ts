@@ -1,17 +1,33 @@
-/** Prints the log of a container, and new output until the signal is aborted. */
-import { PassThrough } from 'node:stream';
+/** Reads the log of a container, or follows it until a signal is aborted. */
+import { PassThrough, type Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import type Docker from 'dockerode';
-import type { EngineError } from './errors.ts';
+import { type EngineError, ignoreNotFound } from './errors.ts';
 
 const bothStreams = { stdout: true, stderr: true } as const;
 
 /** The time between two checks of a stopped container, in milliseconds. */
 const interval = 500;
 
-export async function printLog(container: Docker.Container, write: (text: string) => void): Promise<void> {
-  write(textIn(await container.logs(bothStreams)));
+/** Returns the log in pieces. `tail`: the number of lines at its end. Docker counts each 16 kB of a longer line as a line. */
+export async function* readLog(container: Docker.Container, tail: number | 'all'): AsyncGenerator<string> {
+  // `container.logs` would collect the whole response in memory.
+  const request = { path: `/containers/${container.id}/logs?`, method: 'GET', isStream: true };
+  const stream = await new Promise<Readable>((resolve, reject) =>
+    container.modem.dial(
+      { ...request, options: { ...bothStreams, tail }, statusCodes: { 200: true } },
+      (error: Error | null, response: unknown) => (error ? reject(error) : resolve(response as Readable)),
+    ),
+  ).catch(ignoreNotFound);
+  // The user may have removed the container.
+  if (!stream) return;
+
+  const text = new PassThrough({ encoding: 'utf8' }).on('drain', () => stream.resume());
+  container.modem.demuxStream(stream, text, text);
+  stream.on('data', () => text.writableNeedDrain && stream.pause());
+  stream.on('end', () => text.end()).on('error', (error) => text.destroy(error));
+  yield* text;
 }
 
 /** Continues after each restart. If `container` was opened by its name, also continues with a new container of that name. */
