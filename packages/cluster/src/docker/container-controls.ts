@@ -6,7 +6,10 @@ import type Docker from 'dockerode';
 import type { NodeState, RunningCluster } from '../running-cluster.ts';
 import { leaveInTurn } from './leave-in-turn.ts';
 
-type ContainerControls = Pick<RunningCluster, 'kill' | 'stop' | 'pause' | 'resume' | 'readLog' | 'followLog'>;
+type ContainerControls = Pick<
+  Required<RunningCluster>,
+  'isOutOfMemory' | 'kill' | 'stop' | 'pause' | 'resume' | 'readLog' | 'followLog'
+>;
 
 /** The maximum time for a node to stop before it is killed, in seconds. */
 const stopTimeoutSeconds = 5;
@@ -15,9 +18,12 @@ const stopTimeoutSeconds = 5;
 const endLines = 500;
 
 export function containerControls(docker: Docker, container: (id: string) => Docker.Container): ContainerControls {
-  const isRunning = async (id: string): Promise<boolean> =>
-    (await container(id).inspect().catch(ignoreNotFound))?.State.Running ?? false;
+  const hasState = async (id: string, name: 'Running' | 'OOMKilled'): Promise<boolean> =>
+    (await container(id).inspect().catch(ignoreNotFound))?.State[name] ?? false;
+  const isRunning = (id: string): Promise<boolean> => hasState(id, 'Running');
   return {
+    isOutOfMemory: (id) => hasState(id, 'OOMKilled'),
+
     kill: (id) =>
       leaveInTurn(async () => {
         if (!(await isRunning(id))) return;

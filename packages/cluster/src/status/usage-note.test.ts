@@ -24,3 +24,8 @@ test('the status warns before the disk is full', () => {
 test('the status names the heap for a quota that the leader has lowered', () => {
   expect(noteOf({ ...limits, requiredHeapMb: 20_000 })).toMatch(/to 100 MB.* NODE_OPTIONS=--max-old-space-size=20000/);
 });
+
+test('the status names the container if the quota is lower than requested, although the heap has room', () => {
+  expect(describeUsage(limits as NodeStatus, 101).join(' ')).toMatch(/to 100 MB.*container/);
+  expect(describeUsage(limits as NodeStatus, 100)).toEqual([]);
+});
