@@ -34,6 +34,7 @@ export function registerBench(program: Command, end: (code: ExitCode) => void): 
     .option('--seconds <n>', t('opt-seconds'), '4')
     .option('--fail-overs <n>', t('opt-fail-overs'), '20')
     .option('--lineup <lineup>', t('opt-lineup-reference'))
+    .option('--trust', t('opt-trust'))
     .option('--no-etcd', t('opt-no-etcd'))
     .option('--http', t('opt-bench-http'))
     .option('--json', t('opt-json'))

@@ -19,6 +19,7 @@ export function registerSecret(program: Command, end: (code: ExitCode) => void):
     .option('--threshold <n>', t('opt-threshold'), '3')
     .option('--out <folder>', t('opt-share-folder'), 'shares')
     .option('--lineup <lineup>', t('opt-lineup'))
+    .option('--trust', t('opt-trust'))
     .action(async (files, options) => end(await splitSecretFile(files, options)));
 
   secret
@@ -26,5 +27,6 @@ export function registerSecret(program: Command, end: (code: ExitCode) => void):
     .description(t('help-secret-combine'))
     .argument('[file...]', t('arg-share-files'))
     .option('--lineup <lineup>', t('opt-lineup'))
+    .option('--trust', t('opt-trust'))
     .action(async (files, options) => end(await combineShareFiles(files, options)));
 }

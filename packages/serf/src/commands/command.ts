@@ -16,6 +16,7 @@ export function registerGossip(program: Command, end: (code: ExitCode) => void):
     .option('--listen <address>', t('opt-gossip-listen'), '127.0.0.1:7947')
     .option('--key-file <file>', t('opt-gossip-key-file'))
     .option('--lineup <lineup>', t('opt-lineup-mine'))
+    .option('--trust', t('opt-trust'))
     .action(async (address, options) => end(await (await import('./join.ts')).join(address, options)));
 
   withName(gossip.command('members'))
@@ -50,6 +51,7 @@ export function registerGossip(program: Command, end: (code: ExitCode) => void):
         .join(t('help-between-scenarios')),
     )
     .option('--lineup <lineup>', t('opt-lineup-mine'))
+    .option('--trust', t('opt-trust'))
     .option('--name <name>', t('opt-gossip-name'))
     .option('--base-port <n>', t('opt-base-port'), parsePositiveNumber, 7950)
     .action(async (name, options) => end(await (await import('./scenario.ts')).scenario(name, options)));

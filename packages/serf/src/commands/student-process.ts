@@ -8,14 +8,14 @@ import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
 import { formatHostPort, type HostPort } from '@weekend/process';
 import { root } from '@weekend/system/paths';
+import type { LineupOptions } from '@weekend/workshop/lineup';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import type { ClusterView } from '../index.ts';
 import { askMember, type ControlRequest } from './control.ts';
 
-export interface StudentOptions {
+export interface StudentOptions extends LineupOptions {
   listen: HostPort;
   seed: HostPort;
-  lineup?: string | undefined;
 }
 
 const folder = join(workspacePaths.home, 'gossip', `student-${process.pid}`);
@@ -39,9 +39,10 @@ export class StudentProcess extends ControlledProcess {
     this.name = name;
   }
 
-  async join({ listen, seed, lineup }: StudentOptions): Promise<void> {
+  async join({ listen, seed, lineup, trust }: StudentOptions): Promise<void> {
     const flags = ['--name', this.name, '--listen', formatHostPort(listen), '--lang', language()];
     if (lineup) flags.push('--lineup', lineup);
+    if (trust) flags.push('--trust');
     const weekend = join(root, 'packages', 'cli', 'bin', 'weekend.js');
     const args = ['--import', consoleToStderr, weekend, 'gossip', 'join', formatHostPort(seed), ...flags];
     mkdirSync(folder, { recursive: true, mode: 0o700 });
