@@ -50,6 +50,24 @@ test('a stage that cannot run is named, with the --lineup that replaces it', asy
   expect(await cluster(...up, '--lineup', 'election=reference')).toMatchObject({ code: 0 });
 });
 
+test('a half-written stage is named with its missing functions, also in a later status', async () => {
+  const { basePort, cluster } = await startWorkspace();
+  const ada = temporaryFolder();
+  const up = () => cluster('up', '1', '--trust', `--base-port=${basePort}`, '--submission', ada);
+  const missing = expect.stringMatching(/^The nodes cannot run election of.*onRequestVoteReply/s);
+  cpSync(join(root, 'solutions/03-election/checkpoints/step-3.ts'), join(ada, 'election.ts'));
+  expect(await up()).toMatchObject({ code: 2, stderr: missing });
+
+  cpSync(join(root, 'solutions/04-log-replication/main-path.ts'), join(ada, 'log-replication.ts'));
+  cpSync(join(root, 'packages/workshop/stubs/kv-store.ts.txt'), join(ada, 'kv-store.ts'));
+  const started = await up();
+  expect(started).toMatchObject({ code: 0, stderr: missing });
+  expect(started.stderr).not.toContain('kv-store');
+  expect((await cluster('status')).stdout.replaceAll(/\s+/g, ' ')).toContain(
+    '(not finished in the hand-in: 03; chosen: 05',
+  );
+});
+
 test('the command that `grade` offers for a cluster names the hand-in', async () => {
   const archive = join(temporaryFolder(), 'ada.zip');
   writeFileSync(archive, writeZip([{ name: 'election.ts', data: read(root, 'solutions/03-election/election.ts') }]));
