@@ -91,6 +91,8 @@ function createGenerator() {
     spawnSync(process.execPath, ['generate-compose.ts', '3', '--force', '-o', 'out.yml', ...args], {
       cwd,
       encoding: 'utf8',
+      // No engine listens here, so the generator cannot know which volumes exist.
+      env: { ...process.env, DOCKER_HOST: `unix://${join(cwd, 'docker.sock')}` },
     });
   const readNode = () => (parseYaml(read(cwd, 'out.yml')).contents as { services: { node1: Node } }).services.node1;
   return { cwd, generate, readNode };
@@ -112,6 +114,7 @@ test('each build gets only its own hand-in, without the path of the ZIP file', (
   const { cwd, generate, readNode } = createGenerator();
   generate('--submission', zip('Ada'));
   const ada = readNode();
+  for (const file of ['out.yml', '.env']) rmSync(join(cwd, file));
   const archive = zip('Ben');
   const { stdout } = generate('--submission', archive);
   expect(stdout.replaceAll('\n', '')).toContain(archive);
@@ -156,4 +159,28 @@ test('the user’s own files get no limits, and the advice to keep a hand-in nam
   expect(generate().stdout).toMatch(/--lineup .election=\S+Ada.zip,log-replication=\S+Ada.zip/);
   generate('--lineup=election=mine');
   expect(readNode()).not.toHaveProperty('cap_drop');
+});
+
+test.for(['Compose', 'Swarm'])('with %s, a hand-in gets no volumes that may have the keys of other code', (kind) => {
+  const { cwd, generate } = createGenerator();
+  const ada = temporaryFolder();
+  const write = (stage: string): void =>
+    cpSync(join(root, 'solutions', stage, 'main-path.ts'), join(ada, `${stage.slice(3)}.ts`));
+  const run = (...args: string[]) => generate(...(kind === 'Swarm' ? ['--swarm'] : []), ...args);
+  const refusal = { status: 2, stderr: expect.stringContaining('could get the volumes') };
+  write('03-election');
+  expect(run('--submission', ada)).toMatchObject({ status: 0 });
+  write('04-log-replication');
+  expect(run('--submission', ada)).toMatchObject({ status: 0 });
+
+  const before = read(cwd, 'out.yml');
+  expect(run('--submission', zip('Ben'))).toMatchObject(refusal);
+  expect(run(`--lineup=election=${zip('Ben')}`)).toMatchObject(refusal);
+  expect(run('--submission', zip('Ben'), '-o', 'ben.yml')).toMatchObject(refusal);
+  expect(read(cwd, 'out.yml')).toBe(before);
+
+  expect(run('--lineup=election=mine')).toMatchObject({ status: 0 });
+  expect(run('--submission', zip('Ben'))).toMatchObject(refusal);
+  mkdirSync(join(cwd, 'ben'));
+  expect(run('--submission', zip('Ben'), '-o', 'ben/out.yml')).toMatchObject({ status: 0 });
 });

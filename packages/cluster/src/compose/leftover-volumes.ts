@@ -9,7 +9,7 @@ import { nodeNames, volumeOf } from './names.ts';
 import { listGeneratedFiles, projectNames } from './project-name.ts';
 
 /** Returns the volumes of `nodes` that a file with `count` nodes does not name. */
-const volumesBeyond = (count: number, nodes: readonly string[], project: string): string[] =>
+export const volumesBeyond = (count: number, nodes: readonly string[], project: string): string[] =>
   nodes
     .filter((id) => !nodeNames(count).includes(id))
     .map((id) => `${project}_${volumeOf(id)}`)
