@@ -1,6 +1,6 @@
 /** Tests the order of the lines in `cluster logs`. */
 import { Readable } from 'node:stream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mergeLogs } from './merge-logs.ts';
 
@@ -11,7 +11,7 @@ test('sorts by time and keeps an error below its line, wherever the pieces end',
   const inPieces = (text: string, size: number): Readable =>
     Readable.from(text.match(new RegExp(`.{1,${size}}`, 'gs')) ?? []);
   const property = fc.asyncProperty(fc.integer({ min: 1, max: 100 }), async (size) => {
-    const merged = await Array.fromAsync(mergeLogs([b, '', a].map((text) => inPieces(text, size))));
+    const merged = await Readable.from(mergeLogs([b, '', a].map((text) => inPieces(text, size)))).toArray();
     expect(merged.join('')).toBe(
       `${at(1, 'n1 up')}${at(2, 'n2 up')}${at(3, 'n2 state')}${at(3, 'n1 down')}Error\n\n  at x\n`,
     );
