@@ -1,4 +1,4 @@
-/** Serves the long lists and the large values that one client program reads, through the queues that HTTP requests use too. */
+/** Serves the lists and the large values that one client program reads, through the queues that HTTP requests use too. */
 import type { Socket } from 'node:net';
 import { type RejectedRequest, RequestFailed, RequestRefused } from '@weekend/client/gateway';
 import type { Read, Request, RequestId } from '@weekend/raft';
@@ -23,8 +23,10 @@ export class ProgramReads {
     this.#readers = readers;
   }
 
+  /** Takes short lists too, because the node only relays the other replies, and so does not notice if it is behind. */
   accepts(request: Request): request is Request & { ask: Read } {
-    return 'mode' in request.ask && !this.#readers.reads.isSmall(request.ask);
+    const { ask } = request;
+    return ask.kind === 'list' || ('mode' in ask && !this.#readers.reads.isSmall(ask));
   }
 
   /** Resolves when the reply is sent, or with a refusal. Without a leader, sends nothing: the client repeats its request. */
