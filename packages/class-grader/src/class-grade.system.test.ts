@@ -97,7 +97,7 @@ test.each(['submissions', '.'])(
     const out = temporaryFolder();
     handInElection(join(out, outputFolder), 'ada', unwritten);
     const { code, stderr } = await weekend('class', 'grade', join(out, outputFolder), '--out', out, '--no-docker');
-    expect([code, stderr]).toEqual([2, expect.stringContaining('that folder contains the submissions')]);
+    expect([code, stderr]).toEqual([2, expect.stringContaining('contains the submissions in')]);
   },
 );
 

@@ -114,22 +114,25 @@ test('only commands and names are the same in both languages', { tags: ['house-r
 
 test.for([
   ['grad', '"weekend grad" を実行できません：\'grad\' というコマンドはありません（もしかして grade ですか）。'],
-  ['grade elction', 'grade を実行できません："elction" というステージはありません（もしかして "election" ですか）。'],
+  [
+    'grade elction',
+    '"weekend grade" を実行できません："elction" というステージはありません（もしかして "election" ですか）。',
+  ],
   ['grade --sed 3', "'--sed' というオプションはありません（もしかして --seed ですか）。使い方は"],
   ['grade --seed', "オプション '--seed <n>' に値が必要です。"],
   ['grade --seed -1', '0 から 4294967295 までの整数を指定してください'],
   ['replay --seed 1', "引数 'stage' が必要です。"],
   ['status extra', "'status' の引数が多すぎます。0 個のところに 1 個あります：extra。"],
   ['cluster', 'コマンドが足りません。'],
-  ['grade election --submission /nowhere.ts', 'grade を実行できません：/nowhere.ts は存在しません。'],
+  ['grade election --submission /nowhere.ts', '"weekend grade" を実行できません：/nowhere.ts は存在しません。'],
   ['grade election --lineup election', '--lineup の "election" はステージとファイルの指定ではありません。'],
   ['cluster scenario leader-don', '（もしかして "leader-down" ですか）。steady, '],
   ['workbench --port 70000', 'workbench を開けません：--port が 70000 です。'],
   ['join nowhere --name Aki', '"nowhere" に参加できません：'],
-  ['class grade /nowhere', '/nowhere のクラスを採点できません：読めません。'],
+  ['class grade /nowhere', '"weekend class grade" を実行できません：/nowhere を読めません。'],
   [
     'bench cluster --nodes 99',
-    'クラスターを計測できません：--nodes が "99" です。1 から 9 までの整数を指定してください。',
+    '"weekend bench cluster" を実行できません：--nodes が "99" です。1 から 9 までの整数を指定してください。',
   ],
 ])('weekend %s: %s', async ([words, expected]) => {
   const { code, stdout, stderr } = await runInProcess(...(words as string).split(' '));

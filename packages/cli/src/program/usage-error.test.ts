@@ -1,4 +1,6 @@
 /** Tests that the error messages of the command line name the right cause. */
+import { CommandRefused, UserError } from '@weekend/system/errors';
+import { Command } from 'commander';
 import { expect, test } from 'vitest';
 import { formatError } from './usage-error.ts';
 
@@ -21,4 +23,14 @@ test('an error of the machine names `doctor`, unless `doctor` has failed', () =>
   expect(formatError(error, ['status'])).toContain('doctor" shows how to fix it');
   expect(formatError(error, ['doctor'])).toMatch(/^Cannot .*: no space left/);
   expect(formatError(error, ['doctor'])).not.toContain('shows how');
+});
+
+test('a refusal names the command without its arguments, and a complete sentence gets no lead', () => {
+  const program = new Command();
+  program.command('cluster').command('unseal');
+  const format = (error: Error) => formatError(error, ['cluster', 'unseal', 'my-share'], program);
+  expect(format(new CommandRefused('no node is running.', 'Add --flag.'))).toBe(
+    'Cannot run "weekend cluster unseal": no node is running. Add --flag.',
+  );
+  expect(format(new UserError('Cannot read it.'))).toBe('Cannot read it.');
 });

@@ -1,6 +1,6 @@
 /**
- * Finds nodes that have no lock file by their command line: an earlier release started them, or their folder was deleted.
- * Neither can happen on Windows, where these functions find nothing.
+ * Finds nodes by their command line, if their lock file or their folder was deleted.
+ * This cannot happen on Windows, where these functions find nothing.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { runProgram, sendSignal } from '@weekend/system/programs';
