@@ -94,7 +94,7 @@ export const mistakes = {
   'wrong-error': (v: WrongStep & Values<'unlimited'>) => ({
     found: `${measured(v)} After \`onRoundTrip\`, the error of n1 is ${v.result}.`,
     expected: `the error is ${v.expected}. The weight is ${v.weight}. With this weight, the formula for the new error gives ${v.unlimited}${v.unlimited === v.expected ? '' : ', but the error is limited to `maxError`'}.`,
-    hint: 'Print `wrong`, the weight, and `state.own.error` at the end of `onRoundTrip`. Compare them with items 2 and 3 of step 4, which use the same `estimate` and `time` as the force.',
+    hint: 'Print the relative error, the weight, and `state.own.error` at the end of `onRoundTrip`. Compare them with items 2 and 3 of step 4, which use the same `estimate` and `time` as the force.',
     suspect: 'onRoundTrip',
     hintsOf: 'confidence',
   }),
@@ -112,7 +112,7 @@ export const mistakes = {
   'wrong-median': ({ name, times, result, expected }: Results & Values<'name' | 'times'>) => ({
     found: `${times.includes(',') ? `The latest pings to member ${name} took ${times}, in this order` : `The first ping to member ${name} took ${times}`}. The move that \`onRoundTrip\` then made matches a time of ${result}.`,
     expected: `\`onRoundTrip\` uses ${expected}${times.includes(',') ? `. A member must ignore one unusual ping, but follow a route that has changed${times.split(',').length > 3 ? '. The task keeps three times, but your code uses more, so the test compares five' : ''}` : `, the only time of ${name}. Times of other members do not count`}.`,
-    hint: `Print \`state.latencies.${name}\`, \`sorted\`, and the time that your force uses. Is the stored list as in the report, the oldest first? Does your choice fit all of the cases A to C of step 6?`,
+    hint: `Print \`state.latencies.${name}\`, and the time that your force uses. Is the stored list as in the report, the oldest first? Does your choice fit all of the cases A to C of step 6?`,
     suspect: 'onRoundTrip',
   }),
   'too-many-times': ({ name, count }: { name: string; count: number }) => ({

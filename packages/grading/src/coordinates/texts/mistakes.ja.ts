@@ -81,7 +81,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-error': (v) => ({
     found: `${measured(v)}\`onRoundTrip\` の後、n1 の誤差は ${v.result} です。`,
     expected: `誤差は ${v.expected} です。重みは ${v.weight} で、誤差の式の結果は ${v.unlimited} です。上限は \`maxError\` です。`,
-    hint: '`wrong`、重み、`onRoundTrip` の最後の `state.own.error` を表示して、ステップ 4 の手順 2 と 3 と比べてください。`estimate` と `time` は、力の計算と同じ値を使います。',
+    hint: '相対誤差、重み、`onRoundTrip` の最後の `state.own.error` を表示して、ステップ 4 の手順 2 と 3 と比べてください。`estimate` と `time` は、力の計算と同じ値を使います。',
   }),
   'invalid-stored': ({ field, value }) => ({
     found: `テストは、\`${field}\` が ${value} の不正な測定で \`onRoundTrip\` を呼びました。コードは \`state\` を変えました。`,
@@ -96,7 +96,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-median': ({ name, times, result, expected }) => ({
     found: `メンバー ${name} への最近の ping は、順に ${times} でした。その後の \`onRoundTrip\` の移動は、時間 ${result} に相当します。`,
     expected: `${expected} を使います。${times.includes(',') ? '1 回だけの外れた ping は無視し、経路の変化には従います。' : `${name} の時間はこれだけで、ほかのメンバーの時間は使いません。`}${times.split(',').length > 3 ? '課題で残すのは 3 回分ですが、あなたのコードはそれより多く使っているので、5 回分で比べます。' : ''}`,
-    hint: `\`state.latencies.${name}\`、\`sorted\`、力の計算に使う時間を表示してください。保存したリストは、レポートと同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
+    hint: `\`state.latencies.${name}\` と、力の計算に使う時間を表示してください。保存したリストは、レポートと同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
   }),
   'too-many-times': ({ name, count }) => ({
     found: `\`state.latencies\` には、${name} の時間が ${count} 個あります。`,

@@ -85,7 +85,7 @@ export const probeMistakes = {
   'wrong-number-of-helpers': ({ node, target, helpers, expected }: Asked) => ({
     found: `${node} pinged ${target} and received no ack within half a period. Then ${node} asked ${helpers.length || 'no'} ${helpers.length > 1 ? 'members' : 'member'} to ping ${target}.`,
     expected: `${node} asks ${expected} different live ${expected > 1 ? 'members' : 'member'}. The rule is three helpers, or fewer if the cluster is too small.`,
-    hint: 'How often does your loop run, while `draw` shortens its list? Can a helper be chosen twice?',
+    hint: 'How many helpers does your code choose? Each call of `draw` shortens its list. Can a helper be chosen twice?',
     suspect: 'onProbeTimeout',
   }),
   'help-after-ack': ({ node, target }: { node: string; target: string }) => ({

@@ -77,7 +77,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'wrong-number-of-helpers': ({ node, target, helpers, expected }) => ({
     found: `${node} は、${target} への ping を ${helpers.length} つのメンバーに頼みました（${helpers.join('、') || 'なし'}）。`,
     expected: `${expected} つに頼みます。3 つ、足りなければ、いるだけ全部です。`,
-    hint: '`draw` はリストを短くします。ループは何回まわりますか。同じメンバーを 2 回選ぶことはありませんか。',
+    hint: 'メンバーを何台選んでいますか。`draw` は、呼ぶたびにリストを短くします。同じメンバーを 2 回選ぶことはありませんか。',
   }),
   'help-after-ack': ({ node, target }) => ({
     found: `${target} は応答しましたが、${node} はほかのメンバーにも ping を頼みました。`,

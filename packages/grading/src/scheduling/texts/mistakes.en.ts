@@ -115,7 +115,7 @@ export const mistakes = {
   'wrong-start': (v: Values.WrongStart) => ({
     found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. The result of \`schedule\` ${v.chosen ? `has ${v.task} on machine ${v.chosen}` : `does not contain ${v.task}`}.`,
     expected: `${v.best ? `the result has ${v.task} on machine ${v.best}` : `${v.task} waits`}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
-    hint: 'For each task in your loop, print the arguments and the result of `select`, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
+    hint: 'For each task, print the free resources, the machine that you choose, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
     suspect: 'schedule',
   }),
   'unexpected-id': ({ call, id }: { call: string; id: string }) => ({
@@ -233,7 +233,7 @@ export const mistakes = {
     expected: isRemoved
       ? 'an unused reservation stays in `reservations` for the next call. Otherwise, a worker stays idle while a task waits.'
       : `\`nextTask\` tries one reservation after another, until it gets the task of job "${job}".`,
-    hint: 'Which reservations does your loop remove, and when does it stop?',
+    hint: 'Which reservations does `nextTask` remove, and when does it stop?',
   }),
   'wrong-task': ({
     jobs,

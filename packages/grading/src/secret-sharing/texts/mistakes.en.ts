@@ -98,7 +98,7 @@ export const mistakes = {
   'wrong-shape': (v: Call & Values<never, 'count' | 'length' | 'expectedCount' | 'expectedLength'>) => ({
     found: `${got(v)} Your code returned ${v.count === v.expectedCount ? `a share of length ${v.length}` : `a list of length ${v.count}`}.`,
     expected: `${v.expectedCount} shares of length ${v.expectedLength}. A share has one byte for each byte of the secret, and then its x.`,
-    hint: 'Which values of x does your loop go through, and what does it put into each share?',
+    hint: 'Which values of x does your code use, and what does it put into each share?',
   }),
   'wrong-x': (v: Call & { x: number }) => ({
     found: `${got(v)} Your code returned ${v.x === 0 ? 'a share' : 'two shares'} with x = ${v.x}.`,

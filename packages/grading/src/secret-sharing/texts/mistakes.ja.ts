@@ -89,7 +89,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-shape': (v) => ({
     found: `${got(v)}コードは、長さ ${v.count === v.expectedCount ? `${v.length} のシェア` : `${v.count} のリスト`}を返しました。`,
     expected: `長さ ${v.expectedLength} のシェアを ${v.expectedCount} 個返します。シェアは、秘密の 1 バイトごとに 1 バイトと、最後の x です。`,
-    hint: 'ループはどの x を順に使い、それぞれのシェアに何を入れますか。',
+    hint: 'どの x を使い、それぞれのシェアに何を入れますか。',
   }),
   'wrong-x': (v) => ({
     found: `${got(v)}コードは x = ${v.x} のシェアを${v.x === 0 ? '' : ' 2 つ'}返しました。`,
