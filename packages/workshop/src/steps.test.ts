@@ -1,7 +1,7 @@
 /** Tests how a task is split into steps. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseTask, withoutTerminal } from './steps.ts';
+import { parseTask, splitAtCases, withoutTerminal } from './steps.ts';
 
 const formatQuestion = (text: string, choices: string[], answer: number, reason: string) =>
   [
@@ -127,4 +127,37 @@ test('returns any question as it was written, and leaves one without a right cho
 test('removes only the parts that need a terminal', () => {
   const part = '<!-- terminal -->\nRun it.\n<!-- /terminal -->\n';
   expect(withoutTerminal(`A\n\n${part}\nB\n\n${part}`)).toBe('A\n\nB');
+});
+
+test('the answers to any sets of cases leave the text of their step, and change nothing else', () => {
+  const answers = fc.array(fc.stringMatching(/^- [A-Z][\w$*` ]*\.$/), { minLength: 1, maxLength: 3 });
+  const sets = fc.array(
+    answers.map((lines) => lines.join('\n')),
+    { minLength: 1, maxLength: 3 },
+  );
+  fc.assert(
+    fc.property(sets, (lists) => {
+      const text = lists
+        .map(
+          (list) => `<!-- premise -->\nWhich?\n\n<details><summary>Cases</summary>\n\n${list}\n\n</details>\n\nWrite.`,
+        )
+        .join('\n\n');
+      const { steps, rules } = parseTask(readme.replace('Write `f`.', () => text));
+      expect(steps[0]?.cases).toEqual({
+        answers: lists.map((markdown) => ({ title: 'Cases', markdown })),
+        withAnswers: text,
+      });
+      const passages = splitAtCases(steps[0]?.markdown ?? '').map(({ markdown, isCases }) => [
+        markdown.trim(),
+        isCases,
+      ]);
+      const eachSet = [
+        ['Which?', true],
+        ['Write.', false],
+      ];
+      expect(passages).toEqual([['', false], ...lists.flatMap(() => eachSet)]);
+      expect([steps[0]?.question?.reason, rules?.title]).toEqual(['Its log is newer.', 'Rules']);
+    }),
+    { seed: 1 },
+  );
 });

@@ -7,8 +7,9 @@ import { root } from '@weekend/system/paths';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { colorize, isPlain, wrapText } from '@weekend/system/terminal/text';
 import type { Stage } from '@weekend/workshop/stages';
-import { type Step, withoutTerminal } from '@weekend/workshop/steps';
+import { type Cases, type Step, splitAtCases, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
+import { joinParts, joinSections, type Section } from '../grade/sections.ts';
 import { findOffers, markdownWithOffer } from './stub-offer.ts';
 
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction. */
@@ -18,11 +19,19 @@ export const stepLines = (stage: Stage, step: Step): string[] => [
 ];
 
 /** Like `stepLines`, but without the introduction. */
-export const ownStepLines = (stage: Stage, step: Step): string[] => [
-  ...stepHeading(stage, step),
-  '',
-  ...markdownLines(markdownWithOffer(stage, step)),
+export const ownStepLines = (stage: Stage, step: Step): string[] => joinSections(stepTextSections(stage, step));
+
+/** Returns the heading and the text of a step. Each set of cases is one section with its premise. */
+export const stepTextSections = (stage: Stage, step: Step): Section[] => [
+  { kind: 'step', lines: stepHeading(stage, step) },
+  ...splitAtCases(markdownWithOffer(stage, step)).map(
+    ({ markdown, isCases }): Section => ({ kind: 'step', lines: markdownLines(markdown), staysOnOnePage: isCases }),
+  ),
 ];
+
+/** Returns the answers to each set of cases of a step. */
+export const caseAnswerLines = ({ answers }: Cases): string[] =>
+  joinParts(answers.map(({ title, markdown }) => [colorize('bold', title), ...markdownLines(markdown)]));
 
 /** Offers the helpers and imports that the file needs for a step. */
 export const stubOfferLines = (stage: Stage, step: Step): string[] =>

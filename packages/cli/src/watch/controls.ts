@@ -64,6 +64,7 @@ export function createControls({ session, display, course, countHint, hasList, f
     all: () => display.toggleAll(),
     step: () => session.toggleStep(),
     hint: () => display.hint(countHint),
+    answers: () => session.toggleAnswers(),
     why: () => session.toggleReport('why'),
     compare: () => session.toggleReport('compare'),
     page: () => display.turnPage('page'),
