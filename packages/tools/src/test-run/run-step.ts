@@ -28,6 +28,8 @@ const env: NodeJS.ProcessEnv = {
   // The TypeScript compiler is a Go program. With this setting, it collects its garbage less often.
   GOGC: '400',
   WEEKEND_TEST_STARTER: join(temp, 'starter'),
+  // Windows cannot move a folder while a process of the finished test still has a file open in it.
+  ...(process.platform !== 'win32' && { WEEKEND_TEST_SPARES: join(temp, 'spares') }),
 };
 
 export interface StepReport {
