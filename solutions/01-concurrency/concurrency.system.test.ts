@@ -4,6 +4,7 @@ import { failureTrace, maxTraceLines, type Outcome } from '@weekend/grading';
 import { GradingThread } from '@weekend/grading/grading-thread';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
+import { tagsOfVariant } from '@weekend/grading/solution.suite';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
 
@@ -15,7 +16,7 @@ afterAll(() => thread.end());
 const suite = await loadSuite('concurrency');
 const mutants = findMutants(import.meta.dirname);
 
-test('the reference passes every milestone with every seed', async () => {
+test('the reference passes every milestone with every seed', { tags: ['release'] }, async () => {
   for (const seed of [1, 2, 3]) expect(await failures('concurrency.ts', seed)).toEqual({});
 });
 
@@ -38,9 +39,10 @@ describe('mutants', () => {
   const rows = mutants.map(({ name, milestone }) => [name, milestone] as const);
 
   // Tests every eighth mutant, because all milestones report failures in the same way.
-  test.each(rows.filter((_, i) => i % 8 === 0 && !mutants[i]?.neverReturns))(
+  test.for(rows.filter((_, i) => i % 8 === 0 && !mutants[i]?.neverReturns))(
     '%s has a short trace in every milestone that finds it',
-    async (name, milestone) => {
+    { tags: ['release'] },
+    async ([name, milestone]) => {
       for (const { id } of suite.milestones) hasShortStory(await grade(`mutants/${milestone}/${name}.ts`, id));
     },
   );
@@ -52,9 +54,10 @@ describe('mutants', () => {
 });
 
 describe('unusual but correct solutions', () => {
-  test.each(variants())('%s passes every milestone', async (name) => {
-    expect(await failures(`variants/${name}.ts`, 1)).toEqual({});
-  });
+  for (const [i, name] of variants().entries())
+    test(`${name} passes every milestone`, { tags: tagsOfVariant(i) }, async () => {
+      expect(await failures(`variants/${name}.ts`, 1)).toEqual({});
+    });
 });
 
 test('a solution that blocks the thread forever is stopped', { timeout: 2 * patience }, async () => {

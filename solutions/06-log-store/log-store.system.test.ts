@@ -8,6 +8,7 @@ import { failureTrace, maxTraceLines, type Outcome } from '@weekend/grading';
 import { GradingThread } from '@weekend/grading/grading-thread';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
+import { tagsOfVariant } from '@weekend/grading/solution.suite';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
 
@@ -19,7 +20,7 @@ const mutants = findMutants(import.meta.dirname);
 
 const stub = join(import.meta.dirname, '../../exercises/06-log-store/log-store.ts');
 
-test('the reference passes every milestone', async () => {
+test('the reference passes every milestone', { tags: ['release'] }, async () => {
   expect(await failures(here('log-store.ts'), 1_000)).toEqual({});
 });
 
@@ -42,8 +43,9 @@ describe('mutants', () => {
   const quick = mutants.filter(({ name }) => name !== 'takes-its-number-late');
 
   // Tests every fourth mutant, because all milestones report failures in the same way.
-  test.each(quick.filter((_, i) => i % 4 === 0))(
+  test.for(quick.filter((_, i) => i % 4 === 0))(
     '$name has a short trace in every milestone that finds it',
+    { tags: ['release'] },
     async ({ file }) => {
       for (const outcome of Object.values(await gradeAll(file, 10))) hasShortStory(outcome);
     },
@@ -56,9 +58,10 @@ describe('mutants', () => {
 });
 
 describe('unusual but correct solutions', () => {
-  test.each(variants())('%s passes every milestone', async (name) => {
-    expect(await failures(here(`variants/${name}.ts`), 100)).toEqual({});
-  });
+  for (const [i, name] of variants().entries())
+    test(`${name} passes every milestone`, { tags: tagsOfVariant(i) }, async () => {
+      expect(await failures(here(`variants/${name}.ts`), 100)).toEqual({});
+    });
 });
 
 function hasShortStory(outcome: Outcome): void {
