@@ -1,4 +1,6 @@
 /** Turns through each of the mentor's talks on a projector of 1280×720. */
+// @module-tag release
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

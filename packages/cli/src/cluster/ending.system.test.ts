@@ -1,4 +1,6 @@
 /** Tests that the terminal leads a student from a wrong file to the end of the first weekend. */
+// @module-tag release
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,4 +1,6 @@
 /** Tests `cluster up --protocol` as processes: wrong files, both routes, and the commands with and without Raft. */
+// @module-tag release
+
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/system/paths';

@@ -1,4 +1,6 @@
 /** Tests `--submission` of a cluster and of the generator, without Docker. */
+// @module-tag release
+
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

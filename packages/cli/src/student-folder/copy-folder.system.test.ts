@@ -1,4 +1,6 @@
 /** Tests which of a mentor's files reach the students. */
+// @module-tag release
+
 import { cpSync, globSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/system/paths';

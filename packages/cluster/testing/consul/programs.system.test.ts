@@ -1,4 +1,5 @@
 /** Tests the real `consul` command and OpenTofu against a cluster whose leader is killed meanwhile. */
+// @module-tag release
 
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
