@@ -1,22 +1,25 @@
 /** Tests that a quota fits both the heap and the container. */
+import { getHeapStatistics } from 'node:v8';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { createQuota } from './quota.ts';
+import { createQuota, type Quota } from './quota.ts';
 
-const memory = vi.hoisted(() => ({ heap: 0 }));
-vi.mock('node:v8', () => ({ getHeapStatistics: () => ({ heap_size_limit: memory.heap }) }));
+/** `containerMb`: 0 without a limit. */
+function quotaIn(containerMb: number, requestedMb: number): Quota {
+  const spy = vi.spyOn(process, 'constrainedMemory').mockReturnValue(containerMb * 1e6);
+  onTestFinished(() => spy.mockRestore());
+  return createQuota('.', 1, requestedMb);
+}
 
-test.for<[container: number, heap: number, quota: number, requiredHeapMb: number | undefined]>([
-  [0, 4000, 100, undefined],
-  [0, 400, 10, 4000],
-  [8000, 4000, 100, undefined],
-  [1000, 4000, 25, undefined],
-  [1000, 400, 10, 1000],
-])(
-  'with a container of %i MB and a heap of %i MB, --quota 100 gives %i MB',
-  ([container, heap, quota, requiredHeapMb]) => {
-    memory.heap = heap * 1e6;
-    const spy = vi.spyOn(process, 'constrainedMemory').mockReturnValue(container * 1e6);
-    onTestFinished(() => spy.mockRestore());
-    expect(createQuota('.', 1, 100)).toMatchObject({ bytes: quota * 1e6, requiredHeapMb });
-  },
-);
+test.for<[containerMb: number, quotaMb: number]>([
+  [0, 5],
+  [1000, 5],
+  [80, 2],
+])('with a memory limit of %i MB, --quota 5 gives %i MB', ([containerMb, quotaMb]) => {
+  expect(quotaIn(containerMb, 5)).toMatchObject({ bytes: quotaMb * 1e6, requiredHeapMb: undefined });
+});
+
+test('the advised heap is not larger than the container', () => {
+  const heapQuota = Math.ceil(getHeapStatistics().heap_size_limit / 40e6);
+  const containerMb = 80 * heapQuota;
+  expect(quotaIn(containerMb, 10 * heapQuota)).toMatchObject({ bytes: heapQuota * 1e6, requiredHeapMb: containerMb });
+});
