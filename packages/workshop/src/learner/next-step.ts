@@ -12,7 +12,7 @@ import {
   isOwnWork,
   type StageFacts,
 } from './next-stage.ts';
-import { type Goal, type Standing, standingsIn, stateIn, wasUntestable } from './standing.ts';
+import { type Goal, lastKnownState, type Standing, standingsIn, wasUntestable } from './standing.ts';
 
 /** A step that runs the student's files. */
 export type Ending<Stage> = {
@@ -131,7 +131,7 @@ function findVault<Stage extends StageOutline>(position: CoursePosition<Stage>):
   const isPostponed = hasCourse(position) && position.all.some(isOpen);
   if (!stage || isPostponed || isClosed(position, vaultEnding)) return undefined;
   const store = position.all.find((each) => each.stage.number === clusterEnding && isOwnWork(each));
-  const milestone = store && Object.values(vaultFeatures).find((id) => stateIn(store, id) !== 'passed');
+  const milestone = store && Object.values(vaultFeatures).find((id) => lastKnownState(store, id) !== 'passed');
   return { kind: 'vault', stage, ...(milestone && { store: { stage: store.stage, milestone } }) };
 }
 

@@ -66,7 +66,7 @@ export interface StageVerdict {
 /** Returns the standing of a stage. Every command and page uses this answer. */
 export function judgeStage(standing: Standing): StageVerdict {
   if (isSkipped(standing)) return { state: 'skipped', reached: 'skipped' };
-  const isUnfinished = findUnpassed(standing.stage, (id) => stateIn(standing, id) === 'passed');
+  const isUnfinished = findUnpassed(standing.stage, (id) => lastKnownState(standing, id) === 'passed');
   const needsPoints = standing.needsAllPoints && openMilestone(standing);
   const reached = isUnfinished ? 'unfinished' : needsPoints ? 'needs-points' : 'done';
   const kept = standing.milestones.filter(({ keptState }) => keptState);
@@ -79,8 +79,11 @@ export const wasUntestable = ({ state, keptState }: MilestoneStanding): boolean 
   Boolean(keptState) && state !== 'not-graded';
 
 /** Returns a milestone whose result belongs to earlier files. */
-export const keepResult = <Each extends MilestoneStanding>(milestone: Each): Each =>
-  milestone.keptState ? milestone : { ...milestone, state: 'not-graded', keptState: milestone.state };
+export const keepResult = <Each extends MilestoneStanding>(milestone: Each): Each => ({
+  ...milestone,
+  state: 'not-graded',
+  keptState: milestone.keptState ?? milestone.state,
+});
 
 /** Returns whether the student has skipped a stage, and does not work in it now. */
 export const isSkipped = ({ caughtUp = false, isResumed }: Pick<Standing, 'caughtUp' | 'isResumed'> = {}): boolean =>
@@ -105,17 +108,24 @@ export const standingsIn = <Each extends Standing>(part: Part, all: readonly Eac
 export function openMilestone(standing: Standing): { id: string; state: MilestoneState } | undefined {
   const open = standing.stage.milestones
     .filter(({ points }) => points > 0)
-    .map(({ id }) => ({ id, state: stateIn(standing, id) }))
+    .map(({ id }) => ({ id, state: lastKnownState(standing, id) }))
     .filter(({ state }) => state !== 'passed');
   const first = chooseMilestone(standing.stage, open, ({ state }) => state === 'failed');
   const current = standing.milestones.filter(({ isCurrent }) => isCurrent);
   // The student stays in the reached step, even if its code breaks an earlier one.
-  const id = (current.find((each) => wasUntestable(each) || stateIn(standing, each.id) !== 'passed') ?? current[0])?.id;
+  const id = (
+    current.find((each) => wasUntestable(each) || lastKnownState(standing, each.id) !== 'passed') ?? current[0]
+  )?.id;
   return first && id ? { id, state: first.state } : first;
 }
 
-/** Returns the state that decides the student's position. */
-export function stateIn({ milestones }: Pick<Standing, 'milestones'>, id: string | undefined): MilestoneState {
+/** Returns a milestone's result for the current files. Only this function can lead to a ✔. */
+export function currentState({ milestones }: Pick<Standing, 'milestones'>, id: string): MilestoneState {
+  return milestones.find((each) => each.id === id)?.state ?? 'not-graded';
+}
+
+/** Returns a milestone's last result, which can belong to earlier files. It decides the student's position, but never a ✔. */
+export function lastKnownState({ milestones }: Pick<Standing, 'milestones'>, id: string | undefined): MilestoneState {
   const milestone = milestones.find((each) => each.id === id);
   return milestone?.keptState ?? milestone?.state ?? 'not-graded';
 }

@@ -1,7 +1,7 @@
 /** Decides whether a save leads away from a passed step. */
 import { describeResults, listChangedResults } from '@weekend/workshop/progress/describe';
 import { restoreResults } from '@weekend/workshop/progress/restore-results';
-import { findPosition, stateOfStep } from '@weekend/workshop/step-position';
+import { findPosition, lastKnownStateOfStep } from '@weekend/workshop/step-position';
 import type { StageCard, TaskStep, WireGrade } from '../../../server/http-types.ts';
 
 export interface Snapshot {
@@ -17,7 +17,7 @@ export function findChangedStep(
   before: Snapshot,
   { card, grade }: Snapshot,
 ): TaskStep | undefined {
-  if (!grade || stateOfStep(before.card, shown) !== 'passed') return undefined;
+  if (!grade || lastKnownStateOfStep(before.card, shown) !== 'passed') return undefined;
   // A step whose code broke an earlier step has not shown its success yet.
   const earlier = findPosition(card, steps, before.grade?.milestones ?? restoreResults(card, before.card.milestones));
   if (earlier?.brokenStep && earlier.step === shown) return undefined;
@@ -27,10 +27,11 @@ export function findChangedStep(
     ? listChangedResults(before.grade.milestones, grade.milestones)
     : (failing?.milestones ?? []);
   const hasChanged = (step: TaskStep): boolean =>
-    stateOfStep(before.card, step) !== stateOfStep(card, step) || step.milestones.some((id) => ids.includes(id));
+    lastKnownStateOfStep(before.card, step) !== lastKnownStateOfStep(card, step) ||
+    step.milestones.some((id) => ids.includes(id));
   const changed = steps.filter((step) => hasChanged(step) && !position?.ahead.includes(step.milestones[0] ?? ''));
   const [first = ids.length > 0 ? position?.step : undefined] = changed;
-  const isNewPass = first && stateOfStep(card, first) === 'passed' && !grade.problem;
+  const isNewPass = first && lastKnownStateOfStep(card, first) === 'passed' && !grade.problem;
   const target = !isNewPass && failing && changed.includes(failing) ? failing : first;
   return target === shown ? undefined : target;
 }

@@ -1,6 +1,6 @@
 /** The top of the left column: the stage, and its steps with their states. */
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { mainSteps, markOfStep, type StepMark, stateOfStep } from '@weekend/workshop/step-position';
+import { mainSteps, markOfStep, type StepMark, lastKnownStateOfStep } from '@weekend/workshop/step-position';
 import type { FunctionComponent } from 'preact';
 import type { StageCard } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
@@ -18,7 +18,7 @@ export const StepHeader: FunctionComponent<Position> = (props) => {
   const w = words.value.grade;
   const main = mainSteps(card, steps);
   const isMain = main.includes(step);
-  const showsFurther = !isMain || main.every((each) => stateOfStep(card, each) === 'passed');
+  const showsFurther = !isMain || main.every((each) => lastKnownStateOfStep(card, each) === 'passed');
   const further = showsFurther ? steps.filter((each) => !main.includes(each)) : [];
   const now = shown.value[card.stage];
   return (
