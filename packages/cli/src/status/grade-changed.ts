@@ -3,6 +3,7 @@
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
+import type { Stage } from '@weekend/workshop/stages';
 import { finishPostponedEnding } from '@weekend/workshop/workspace/finish-ending';
 import { setAsideDamagedProgress } from '@weekend/workshop/workspace/learner-store';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
@@ -11,10 +12,10 @@ import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { formatGradeError } from '../grade/format-grade-error.ts';
 
-/** Returns a note for each stage that still has no grade, or is no longer skipped. */
-export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise<string[]> {
+/** Returns a note for each stage that still has no grade, or is no longer skipped. `only`: the one stage to grade. */
+export async function gradeChanged(at: WorkspacePaths = workspacePaths, only?: Stage): Promise<string[]> {
   const notes = [setAsideDamagedProgress(at.home) ?? []].flat();
-  for (const { stage, files } of findUngraded(at)) {
+  for (const { stage, files } of findUngraded(at).filter((each) => !only || each.stage === only)) {
     process.stderr.write(`${t('status-grading', { stage: stage.name })}\n`);
     // Loading the grader takes long, and most calls do not need it.
     const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');
@@ -29,6 +30,6 @@ export async function gradeChanged(at: WorkspacePaths = workspacePaths): Promise
     const returnNote = describeReturn(stage, at);
     if (returnNote) notes.push(returnNote);
   }
-  await finishPostponedEnding(at);
+  if (!only) await finishPostponedEnding(at);
   return notes;
 }
