@@ -33,6 +33,11 @@ export class BoardReporter {
     this.#latest = sent;
   }
 
+  /** Reports unless this process has done so. The files can have changed, although the record has not. */
+  reportOnce(): void {
+    if (!this.#latest) this.report();
+  }
+
   /** Waits for the latest report, and prints its warning. */
   async finish(): Promise<void> {
     await this.#latest;
