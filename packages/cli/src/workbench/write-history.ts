@@ -1,8 +1,15 @@
 /** Remembers the pages' confirmed writes to one cluster, for the guide's "put, kill, get". */
+import { type LoadedCode, listOwnModules } from '@weekend/cluster/config/loaded-files';
 import { findLeader, type NodeObservation } from '@weekend/cluster/status/cluster-status';
+import { tryRead } from '@weekend/system/files/atomic-file';
 import type { ConfirmedWrite } from '@weekend/workbench/server';
+import { hashText } from '@weekend/workshop/workspace/read-work';
 
 const maxWrites = 25;
+
+/** Identifies the current version of the student's files that a cluster loads. */
+export const hashOwnFiles = (code: LoadedCode): string =>
+  hashText(JSON.stringify(listOwnModules(code).map((file) => tryRead(file))));
 
 export class WriteHistory {
   writes: ConfirmedWrite[] = [];

@@ -1,6 +1,6 @@
 /** Gives the stages that a page has loaded to `findNextStep` and `judgeStage`. */
 import { findNextStep, type NextStep } from '@weekend/workshop/learner/next-step';
-import { judgeStage, type StageVerdict } from '@weekend/workshop/learner/standing';
+import { judgeStage, listEdited, type StageVerdict, withoutExtras } from '@weekend/workshop/learner/standing';
 import type { StageCard } from '../http-types.ts';
 
 export const judgeCard = (card: StageCard): StageVerdict => judgeStage({ ...card, stage: card });
@@ -11,3 +11,9 @@ export const nextStep = (cards: readonly StageCard[], opened?: StageCard): NextS
     cards.map((card) => ({ ...card, stage: card })),
     opened?.number,
   );
+
+/** Returns the last edited stage that counts, and whose last grade could not test its files. */
+export const findUntestable = (cards: readonly StageCard[]): StageCard | undefined =>
+  listEdited(withoutExtras(cards.map((card) => ({ ...card, stage: card })))).find(
+    (each) => judgeStage(each).state === 'untestable',
+  )?.stage;

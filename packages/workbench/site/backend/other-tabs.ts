@@ -2,6 +2,11 @@
 import type { Grade } from '@weekend/workshop/grade';
 import { dataUrl } from '../../app/editor/data.ts';
 
-export type TabMessage = { kind: 'saved' } | { kind: 'graded'; grade: Grade };
+export interface GradeOfFiles {
+  grade: Grade;
+  filesHash: string | undefined;
+}
+
+export type TabMessage = { kind: 'saved' } | ({ kind: 'graded' } & GradeOfFiles);
 
 export const otherTabs: BroadcastChannel = new BroadcastChannel(dataUrl('tabs'));

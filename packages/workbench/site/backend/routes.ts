@@ -47,7 +47,7 @@ addEventListener(
 );
 otherTabs.onmessage = async ({ data }: MessageEvent<TabMessage>) => {
   if (data.kind === 'graded' && !grades.standing(data.grade.stage).running)
-    void grades.start(data.grade.stage, 'saved', async () => (await grader()).showGrade(data.grade));
+    void grades.start(data.grade.stage, 'saved', async () => (await grader()).showGrade(data));
   send('code', await listCode());
 };
 

@@ -42,6 +42,8 @@ export type FileCheck = 'untouched' | 'ungraded' | 'failed' | 'passed';
 
 export interface FileFacts {
   check: FileCheck;
+  /** The `stageHash` of the current files. Undefined if the main file is missing. */
+  filesHash: string | undefined;
   /** The functions that call `notWritten` in the graded file or, without a grade, in the current one. */
   unwritten: readonly string[];
   /** Whether a cluster runs the learner's file. */
@@ -88,6 +90,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     const grade = gradeOf(stage);
     return {
       check: checkOf(stage),
+      filesHash: work.filesOf(stage)?.stageHash,
       unwritten:
         grade?.unwritten ?? (grade ? findUnwritten(stage, startOf(stage).latest) : calls).map(({ name }) => name),
       runsOwnFile: findFileState(calls, usesReference(skips[stage.name])) === 'yours',

@@ -9,6 +9,7 @@ export const home = {
   firstPuzzle: 'Play the first puzzle',
   startCoding: 'Start with the code',
   resume: (stage: string) => `Continue: ${stage}`,
+  repair: (stage: string) => `Fix the error in ${stage}`,
   ending: (stage: string) => `Run your file for ${stage}`,
   skip: {
     ending: 'Continue without running your file',
@@ -29,6 +30,7 @@ export const home = {
   skipped: 'skipped',
   done: 'done',
   ungraded: 'changed, not graded',
+  unconfirmed: 'not connected',
   untestable: 'cannot be tested now',
   progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,
 };

@@ -10,6 +10,7 @@ export const home: TranslatedWords<'home'> = {
   firstPuzzle: '最初のパズルで遊ぶ',
   startCoding: 'コードから始める',
   resume: (stage) => `続きから：${stage}`,
+  repair: (stage) => `エラーを直す：${stage}`,
   ending: (stage) => `${stage} のファイルを動かす`,
   skip: {
     ending: 'ファイルを動かさずに先へ進む',
@@ -30,6 +31,7 @@ export const home: TranslatedWords<'home'> = {
   skipped: 'スキップ',
   done: '完了',
   ungraded: '変更後は未採点',
+  unconfirmed: '未接続',
   untestable: '今はテストできません',
   progress: (passed, all) => `${all} ステップ中 ${passed} ステップに合格`,
 };

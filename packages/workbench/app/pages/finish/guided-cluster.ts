@@ -41,6 +41,8 @@ export interface GuidedCluster {
   describe(): string;
   /** Returns the stages for which the nodes do not run the student's file. */
   references(): readonly string[];
+  /** Returns whether the nodes that have produced this progress still run, and have the student's current files. */
+  isCurrent(progress: Progress): boolean;
   /** Returns what is known about a failure. */
   describeFailure(): FailedRun;
   close(): void;

@@ -14,8 +14,7 @@ import {
   playScene,
   useExtraScene,
 } from '../scene/requests.ts';
-import { useLastGrade } from '../scene/use-last-grade.ts';
-import { gradeForScene } from './grades.ts';
+import { findLastGrade, gradeForScene } from './grades.ts';
 import { focusMainButton } from './main-button.ts';
 import type { Prediction } from './use-prediction.ts';
 import './question.css';
@@ -56,7 +55,7 @@ const QuestionView: FunctionComponent<QuestionProps> = ({ stage, milestone, ques
   const { text, choices, answer, reason } = question;
   const { choice = 0 } = prediction;
   const w = words.value.grade.question;
-  const picture = findAnswerRun(useLastGrade(stage)?.scenes, milestone, choiceId(question, answer))?.picture;
+  const picture = findAnswerRun(findLastGrade(stage)?.grade.scenes, milestone, choiceId(question, answer))?.picture;
   const rightChoice = choices[answer - 1] ?? '';
   const isRevealed = choice > 0 && !isAnswerPlaying.value;
   const verdictOf = (number: number): string => (number === answer ? w.right : w.wrong);

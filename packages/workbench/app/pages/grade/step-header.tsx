@@ -1,6 +1,6 @@
 /** The top of the left column: the stage, and its steps with their states. */
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { mainSteps, markOfStep, type StepMark, lastKnownStateOfStep } from '@weekend/workshop/step-position';
+import { lastKnownStateOfStep, mainSteps, markOfStep, type StepMark } from '@weekend/workshop/step-position';
 import type { FunctionComponent } from 'preact';
 import type { StageCard } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';
@@ -8,7 +8,7 @@ import { linkToStep } from '../progress.ts';
 import { shown } from './grades.ts';
 import type { CurrentStep } from './use-step.ts';
 
-const signs: Partial<Record<StepMark, string>> = { passed: '✔', failed: '✘' };
+const signs: Partial<Record<StepMark, string>> = { passed: '✔', 'passed-before': '?', failed: '✘' };
 
 type Position = { card: StageCard } & Pick<CurrentStep, 'steps' | 'step' | 'position'>;
 
