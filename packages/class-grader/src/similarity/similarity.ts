@@ -28,7 +28,7 @@ interface Threshold {
 const ownCodeThreshold: Threshold = { similarity: 0.7, size: 50 };
 /** A large class has similar pairs by chance. So a pair must be this much more similar than unrelated classmates are to it. */
 const minLead = 0.25;
-/** The task leads to the code of the last checkpoint, so only a long and almost exact copy of it means something. */
+/** The task leads to the code of the checkpoints, so only a long and almost exact copy of one means something. */
 const checkpointThreshold: Threshold = { similarity: 0.8, size: 200 };
 /** A finished main path with fewer fingerprints, such as that of stage 01, has only a few natural solutions. */
 const minLongSize = 150;
@@ -70,7 +70,7 @@ export async function compareStage(
   signal: AbortSignal,
 ): Promise<SimilarCode> {
   if (sources.length === 0) return { similar: [], likeReference: [] };
-  const { printsOf, taskSize, given, givenWords, lastCheckpoint, reference } = readGivenCode(stage);
+  const { printsOf, taskSize, given, givenWords, checkpoints, reference } = readGivenCode(stage);
   const files = new Map(sources.map(({ student, file }) => [student, file]));
   const all = await mapWithPauses([...files], signal, ([student, file]) => {
     const texts = readFilesBelow(dirname(file)).map(({ text }) => text);
@@ -104,8 +104,9 @@ export async function compareStage(
   return {
     similar: [...identical, ...pairs].sort(byEvidence),
     likeReference: all.flatMap(({ student, written, own }) => {
+      const copied = checkpoints.flatMap((prints) => findMatch(written, prints, checkpointThreshold) ?? []);
       const match =
-        findMatch(own, reference, ownCodeThreshold) ?? findMatch(written, lastCheckpoint, checkpointThreshold);
+        findMatch(own, reference, ownCodeThreshold) ?? copied.sort((a, b) => b.similarity - a.similarity)[0];
       return match ? [{ stage: stage.name, ...match, student }] : [];
     }),
   };
@@ -170,7 +171,7 @@ interface GivenCode {
   given: Prints;
   /** The words of the stub, the task and the checkpoints. */
   givenWords: ReadonlySet<string>;
-  lastCheckpoint: Prints;
+  checkpoints: readonly Prints[];
   /** The code that only the reference solution has. */
   reference: Prints;
 }
@@ -198,7 +199,7 @@ function readGivenCode(stage: Stage): GivenCode {
     taskSize: inTask.size,
     given,
     givenWords: new Set([stub, task, ...checkpoints].flatMap(wordsOf)),
-    lastCheckpoint: printsOf(checkpoints.slice(-1)),
+    checkpoints: checkpoints.map((text) => printsOf([text])),
     reference: without(printsOf([referenceText]), given),
   };
   givenCode.set(stage, code);
