@@ -22,7 +22,7 @@ test('each submission gets its points, and the reports contain all of them', asy
   handInElection(folder, 'cy', 'export const election = {;\n');
   handInElection(folder, 'dan', `throw new Error('nothing works');\n${referenceText}`);
   handInLink(folder, 'eve');
-  const { code, points, stdout } = await gradedClass(folder, '--no-docker', '--seed', '1');
+  const { code, points, stdout } = await gradedClass(folder, '--no-docker', '--stage', '03', '--seed', '1');
   expect(code).toBe(1);
   expect(points()).toEqual({
     ada: 10,

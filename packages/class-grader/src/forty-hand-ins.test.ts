@@ -52,7 +52,7 @@ afterAll(() => rmSync(temp, { recursive: true, force: true }));
 
 test('forty hand-ins in forty forms get correct grades, and other files are no students', () => {
   expect(forms).toHaveLength(40);
-  const earned = Object.fromEntries(report.students.map((each) => [each.student, each.points.earned]));
+  const earned = Object.fromEntries(report.students.map((each) => [each.student, each.points?.earned]));
   expect(earned).toEqual(Object.fromEntries(forms.map(({ student, ungraded }) => [student, ungraded ? 0 : points])));
   expect(ignored).toEqual(['grades.csv', 'roster.xlsx']);
 });

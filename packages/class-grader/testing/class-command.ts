@@ -22,15 +22,19 @@ export async function gradedClass(folder: string, ...options: string[]) {
   const { code, stdout, stderr } = await weekend('class', 'grade', folder, '--json', ...options);
   const points = (): Record<string, number> => {
     const { students } = JSON.parse(stdout);
-    return Object.fromEntries(students.map((each: Student) => [each.student, each.points.earned]));
+    return Object.fromEntries(students.map((each: Student) => [each.student, sumStages(each)]));
   };
   return { code, stdout, stderr, points };
 }
 
 interface Student {
   student: string;
-  points: { earned: number };
+  stages: { grade?: { points: { earned: number } } }[];
 }
+
+/** Returns the points of all milestones, also in a run without totals. */
+const sumStages = ({ stages }: Student): number =>
+  stages.reduce((sum, { grade }) => sum + (grade?.points.earned ?? 0), 0);
 
 /** Starts grading. As soon as the grader has reported this number of grades, sends it a signal, as a terminal does. */
 export function stoppedAfter(

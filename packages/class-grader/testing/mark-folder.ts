@@ -1,4 +1,4 @@
-/** Runs `class grade` without a sandbox and without pages. A file with `passes: N` passes the first N milestones. */
+/** Runs `class grade` without a sandbox and without pages. A file with `passes: N` passes the first N milestones, and with `flaky` only for seed 1. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SubmissionGrader } from '../src/graders.ts';
@@ -7,9 +7,10 @@ import { type MarkingOptions, planRun } from '../src/marking/plan.ts';
 import { readFilesBelow } from '../src/swarm/swarm-job.ts';
 import { gradeWithPoints } from './grades.ts';
 
-const grader: SubmissionGrader = async ({ stage, file }) => {
+const grader: SubmissionGrader = async ({ stage, file, randomOptions }) => {
   const text = readFilesBelow(dirname(file)).map((each) => each.text);
-  const passes = Number(/passes: (\d+)/.exec(text.join())?.[1] ?? 0);
+  const isUnlucky = text.join().includes('flaky') && randomOptions?.seed !== 1;
+  const passes = isUnlucky ? 0 : Number(/passes: (\d+)/.exec(text.join())?.[1] ?? 0);
   const milestones = stage.milestones.map(({ id, title, points }, i) => ({
     id,
     title,

@@ -13,7 +13,7 @@ interface SmallClass {
   /** Returns the path of a file in the results folder. */
   result(name: string): string;
   /**
-   * By default, names the last roster again, as a teacher does to get a gradebook. `grades`: the gradebook's last column, or Moodle's. `grade`:
+   * By default, names the last roster and the last course again, as a teacher does to get a gradebook. `grades`: the gradebook's last column, or Moodle's. `grade`:
    * that of the last student, which is empty if the gradebook has no student.
    */
   run(
@@ -29,10 +29,12 @@ interface SmallClass {
   }>;
 }
 
-export function createSmallClass(): SmallClass {
+/** `stage`: the value of `--stage` in each run that names neither a course nor stages. */
+export function createSmallClass(stage?: string[]): SmallClass {
   const root = temporaryFolder();
   const result = (name: string): string => join(root, 'class-graded', name);
   let roster: string | undefined;
+  let course: string | undefined;
   return {
     result,
     write(path, data) {
@@ -42,7 +44,9 @@ export function createSmallClass(): SmallClass {
     },
     async run(options = {}, lastRoster = 'named') {
       roster = options.roster ?? (lastRoster === 'named' ? roster : undefined);
+      if ('course' in options) course = options.course;
       const { report, counted, feedback, lines } = await markFolder(join(root, 'class'), {
+        ...(course ? { course } : stage && { stage }),
         ...options,
         ...(roster && { roster }),
       });

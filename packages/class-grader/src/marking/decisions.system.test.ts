@@ -1,6 +1,6 @@
 /** Tests that a teacher's decision lasts, and that the suggested overrides end their questions. */
 import { execFileSync } from 'node:child_process';
-import { appendFileSync, readFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
@@ -9,6 +9,7 @@ import { zip } from '../../testing/archives.ts';
 import { createSmallClass, solution } from '../../testing/small-class.ts';
 import { listActions } from '../overview/actions.ts';
 import type { CountedReport } from '../report/document.ts';
+import { studentPage } from '../report/student-page.ts';
 
 const perDay = 'deadline: 2026-12-01\ntimezone: UTC\nlate: { percent-per-day: 10 }\n';
 const list = (grade = ''): string => `Name,ID,Login,Raft Weekend\nAda,7,ada,${grade}`;
@@ -102,13 +103,99 @@ test.for([
   expect((await run()).grade).toBe('60');
 });
 
-test('new work behind an override is listed', async () => {
+test.for(['mark: 50', 'stage: 3, points: 50', 'days-late: 0'])(
+  'the override %s belongs to the files of the first run that applies it',
+  async (rule) => {
+    const { write, run } = createSmallClass();
+    const grade = rule.includes('50') ? '50' : '10';
+    const rules = `stages: 3\noverrides:\n  - { student: ada, ${rule}, reason: oral }\n`;
+    write('class/ada/election.ts', solution(1));
+    const course = write('course.yaml', rules);
+    expect((await run({ course, roster: write('roster.csv', list()) })).grade).toBe(grade);
+    write('class/ada/report.pdf', 'no code');
+    expect((await run({ regrade: true })).grade).toBe(grade);
+
+    write('class/ada/election.ts', solution(2));
+    await run();
+    const { counted, grade: withheld } = await run({ regrade: true, newCalculation: true });
+    expect([withheld, listActions(counted)]).toMatchObject([
+      '',
+      [{ kind: 'blank', why: expect.stringContaining('line 3') }],
+    ]);
+    expect(counted.overrides?.lines).toEqual([
+      expect.stringContaining(rule.replace('3', 'election').replace(/\d+$/, 'NUMBER')),
+    ]);
+
+    appendFileSync(course, complete(counted, 20));
+    expect([(await run()).grade, (await run()).grade]).toEqual(['20', '20']);
+  },
+);
+
+test('an offered override fits each download of the same files, and no other files, also in a new results folder', async () => {
+  const { write, run, result } = createSmallClass();
+  const name = 'Ada_7_assignsubmission_file/election.js';
+  write(`class/${name}`, solution(1));
+  const course = write('course.yaml', 'stages: 3\n');
+  appendFileSync(course, complete((await run({ course })).counted, 30));
+  rmSync(result('../class'), { recursive: true });
+  const markOf = async (file: string, out: string): Promise<number | undefined> => {
+    write('class/all.zip', zip([{ name: file, data: solution(1) }]));
+    return (await run({ out: result(`../${out}`) })).report.students[0]?.mark?.value;
+  };
+  expect([await markOf(name, 'same'), await markOf(name.replace('.js', '.ts'), 'other')]).toEqual([30, undefined]);
+});
+
+test('an override chooses the version that is graded, and after points by hand no page says "not graded"', async () => {
   const { write, run } = createSmallClass();
-  write('class/ada/election.ts', solution(1));
-  await run({ course: write('course.yaml', 'stages: 3\noverrides: { student: ada, mark: 50, reason: oral }') });
-  expect((await run()).report.changes).toEqual([]);
-  write('class/ada/election.ts', solution(2));
-  expect((await run()).report.changes).toEqual([expect.stringContaining('20 points instead of 10')]);
+  write('class/ada/election_v2.ts', solution(2));
+  write('class/ada/election_final.ts', solution(1));
+  const { counted } = await run({ course: write('course.yaml', 'stages: 3\n'), roster: write('roster.csv', list()) });
+  expect(counted.overrides?.lines[1]).toMatch(
+    /file: "FILE".* for: [\da-f]{6} } # Ada \| election_v2.ts \| election_final.ts$/,
+  );
+  const decide = async (from: string, to: string): Promise<[string | undefined, string]> => {
+    write('course.yaml', `stages: 3\n${complete(counted, 0).replace(from, to)}`);
+    const decided = await run();
+    return [decided.grade, decided.counted.students.map((row) => studentPage(row, decided.counted.stages)).join()];
+  };
+
+  expect(await decide('FILE', 'election_v2.ts')).toEqual(['20', expect.stringContaining('chose the file election_v2')]);
+  expect(await decide('FILE', 'election_final.ts')).toEqual(['10', expect.stringContaining('✔')]);
+  expect(await decide('FILE', 'final.ts')).toEqual(['', expect.stringMatching(/names final.ts.*election_v2.ts/)]);
+  expect(await decide('file: "FILE"', 'points: 15')).toEqual(['15', expect.not.stringMatching(/not graded/i)]);
+});
+
+test.for(["Ada's oral exam", 'x < 3 & y > "2"', 'typed &lt;\ntwice'])(
+  'with the reason %j, Moodle gets a row only if its grade or its calculation changes',
+  async (reason) => {
+    const { write, run, result } = createSmallClass();
+    const course = (text: string): string =>
+      write('course.yaml', JSON.stringify({ stages: 3, overrides: { student: 'Ada', mark: 50, reason: text } }));
+    const comments = (): (string | undefined)[] =>
+      parse(readFileSync(result('gradebook.csv')), { from: 2 }).map((row) => row.at(-1));
+    write('class/a.zip', download(1));
+    await run({ course: course(reason), roster: write('roster.csv', worksheet()) });
+    // Like Moodle's export, this leaves the entity of an apostrophe as it is.
+    const entities: Record<string, string> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&amp;': '&', '\n': '   ' };
+    const exported = comments()[0]?.replaceAll(/&\w+;|\n/g, (each) => entities[each] ?? each);
+
+    for (const comment of [exported, exported?.replaceAll('&#39;', "'")]) {
+      write('roster.csv', worksheet('50.00', `${comment}   Read my notes.`));
+      expect([(await run()).text, comments()]).toEqual([expect.not.stringContaining('comment'), []]);
+    }
+    await run({ course: course('appeal') });
+    expect(comments()).toEqual([expect.stringMatching(/^\[[^[]*\(appeal\)\.\] +Read my notes\.$/)]);
+  },
+);
+
+test('Moodle gets a tiny grade in place of 0, which a later run recognizes', async () => {
+  const { write, run, result } = createSmallClass(['3']);
+  write('class/a.zip', download(0));
+  const { grade, text } = await run({ roster: write('roster.csv', worksheet()) });
+  expect([grade, text]).toEqual(['0.000001', expect.stringContaining('gets the grade 0.')]);
+  rmSync(result('settings.json'));
+  write('class/a.zip', download(1));
+  expect((await run({ roster: write('roster.csv', worksheet('0.00')) })).grade).toBe('10');
 });
 
 test.for([
@@ -132,9 +219,9 @@ test.for([
 );
 
 test('Moodle’s feedback of 0.22.0 is replaced, and the teacher’s sentences stay', async () => {
-  const { write, run, result } = createSmallClass();
+  const { write, run, result } = createSmallClass(['3']);
   write('class/a.zip', download(1));
-  const { report } = await run({ stage: ['3'], roster: write('roster.csv', worksheet()) });
+  const { report } = await run({ roster: write('roster.csv', worksheet()) });
   // That release had other words, no brackets, and no such list in its settings.
   const students = report.students.map((row) => ({ ...row, mark: { ...row.mark, steps: ['Old words.', 'Sum: 10.'] } }));
   write('class-graded/class.json', JSON.stringify({ ...report, students }));
@@ -150,14 +237,14 @@ test('Moodle’s feedback of 0.22.0 is replaced, and the teacher’s sentences s
 });
 
 test('a class’s ZIP file is refused only if a student’s name is in a code page', async () => {
-  const { write, run } = createSmallClass();
+  const { write, run } = createSmallClass(['3']);
   const inCodePage = (...names: string[]): Buffer => {
     const archive = zip(names.map((name) => ({ name, data: solution(1) })));
     return Buffer.from(archive.toString('latin1').replaceAll('QQQQ', '\x8d\xb2\x93\xa1'), 'latin1');
   };
   write('class/all.zip', inCodePage('Ada_7_assignsubmission_file/QQQQ/election.ts'));
   write('class/ben.zip', inCodePage('QQQQ/election.ts'));
-  expect((await run()).report.students.map(({ points }) => points.earned)).toEqual([10, 10]);
+  expect((await run()).report.students.map(({ points }) => points?.earned)).toEqual([10, 10]);
 
   write('class/all.zip', inCodePage('QQQQ_7_assignsubmission_file/election.ts'));
   await expect(run()).rejects.toThrow(/all.zip are not Unicode. Unpack/);

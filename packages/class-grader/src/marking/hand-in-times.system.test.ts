@@ -139,6 +139,25 @@ test.for([
   expect([grade, report.students[0]?.late]).toEqual([expected, isLate]);
 });
 
+test.for([
+  ['Submitted for grading', '', undefined],
+  ['Zur Bewertung abgegeben', '', undefined],
+  ['Submitted for grading - 10 hours late', '', '9'],
+  ['Przesłane do oceny', '', '9'],
+  ['Submitted for grading', 'extensions: { Jo Lee: 2026-12-02 }', '10'],
+  ['Submitted for grading', 'overrides: { student: Jo Lee, days-late: 2, reason: mail }', '8'],
+] as const)('after the deadline, the status %j and the rule %j give the grade %s', async ([status, rule, expected]) => {
+  const { grade } = createClass({ [inMoodle]: solution(1) }, moodle(status, 2), `3\n${rule}`);
+  expect((await grade()).grade).toBe(expected);
+});
+
+test('a deadline before Moodle’s due date is confirmed once', async () => {
+  const { grade, run } = createClass({ [inMoodle]: solution(1) }, moodle('Submitted for grading', 2));
+  expect((await grade()).text).toMatch(/No gradebook.*2026-12-01.*late: Jo Lee\..*--new-calculation/);
+  expect((await run({ newCalculation: true })).grade).toBe('9');
+  expect(await run()).toMatchObject({ grade: '9', text: expect.not.stringContaining('Moodle does not') });
+});
+
 const list = 'Name,Number,Login\n山田 花子,2026034,alice\n鈴木 太郎,2026056,ben77';
 
 test.for<[Files, string[]]>([

@@ -33,7 +33,8 @@ export interface PossibleTimes {
 /** `stages`: the results that count. */
 export function findTimes({ student, person }: Identity, stages: readonly StageResult[]): PossibleTimes {
   if (student?.system === 'canvas' || student?.system === 'blackboard') return timesOfAttempts(student, stages);
-  const stated = { submitted: person?.submitted, isLate: person?.isLate };
+  // Moodle's due date can differ from the course's deadline, so only the time shows that work is punctual.
+  const stated = { submitted: person?.submitted, isLate: person?.isLate || undefined };
   if (!person || !student?.handIns.length) return { times: [stated] };
   if (student.system !== 'moodle') return { times: [stated, {}], doubt: t('time-other-channel') };
   return { times: [stated], ...(person.status === 'undated' && { doubt: t('time-old-worksheet'), isUnknown: true }) };

@@ -12,8 +12,8 @@ const override = (rule: string, student = 'ada'): string =>
   `\noverrides: { student: ${student}, ${rule}, reason: oral }`;
 
 /** Grades Ada's files. Their names follow Canvas, or Blackboard if they begin with `HW`. */
-function createClass(files: Files, courseFiles: Files = {}) {
-  const small = createSmallClass();
+function createClass(files: Files, courseFiles: Files = {}, stage = ['3']) {
+  const small = createSmallClass(stage);
   for (const [name, text] of Object.entries(files)) small.write(`class/${name}`, text);
   const [course] = Object.entries(courseFiles).map(([name, text]) => small.write(name, text));
   const roster = small.write('roster.csv', 'Name,ID,Login,Raft Weekend\nBen,8,ben,\nAda,7,ada,');
@@ -107,26 +107,30 @@ test('a private file that the last run used must not disappear', async () => {
   await grade();
   rmSync(result(`../${privateFile}`));
 
-  await expect(grade({ course: undefined })).rejects.toThrow(/Cannot find .*course.private.yaml/);
-  expect((await grade()).grade).toBe('80');
+  expect(await grade()).toMatchObject({
+    grade: undefined,
+    text: expect.stringMatching(/--course .*course.private.yaml/),
+  });
+  expect((await grade({ newCalculation: true })).grade).toBe('80');
 });
 
 test.for<Files>([{}, { 'course.yaml': 'stages: 1' }])(
-  'with %j, the main path counts, but a folder that has counted all milestones keeps its calculation',
+  'with %j, the main path counts, but a folder that has counted all milestones needs a confirmation',
   async (courseFiles) => {
-    const { grade, result, write } = createClass({ 'ada_7_1_concurrency.ts': solution(1, 'concurrency') }, courseFiles);
+    const { grade, result, write } = createClass(
+      { 'ada_7_1_concurrency.ts': solution(1, 'concurrency') },
+      courseFiles,
+      ['1'],
+    );
     const { report, grade: onMainPath } = await grade();
-    const points = report.students[0]?.points.earned ?? 0;
+    const points = report.students[0]?.points?.earned ?? 0;
     expect(Number(onMainPath)).toBeCloseTo((100 * points) / 18);
     rmSync(result('settings.json'));
     expect((await grade()).grade, 'without its settings').toBe(onMainPath);
 
     const settings = readFileSync(result('settings.json'), 'utf8');
     write('class-graded/settings.json', settings.replaceAll('"main-path"', '"all"'));
-    expect(await grade()).toMatchObject({ grade: String(points), text: expect.stringContaining('Milestones: all') });
-
-    const course = write('course.yaml', 'stages: 1\nmilestones: main-path');
-    expect((await grade({ course })).grade).toBeUndefined();
-    expect((await grade({ course, newCalculation: true })).grade).toBe(onMainPath);
+    expect(await grade()).toMatchObject({ grade: undefined, text: expect.stringContaining('instead of "all"') });
+    expect((await grade({ newCalculation: true })).grade).toBe(onMainPath);
   },
 );

@@ -1,10 +1,10 @@
 /** Calculates the figures with which the report of a class begins, and the terminal's output ends. */
 import { roundMark } from '@weekend/workshop/marks/mark';
-import type { ClassReport, StudentRow } from '../report/document.ts';
+import type { ClassReport, Points } from '../report/document.ts';
 import { finalGrade } from '../report/notes.ts';
 
 export interface Distribution {
-  median: StudentRow['points'];
+  median: Points;
   /** One bar for each tenth of the scale, and a last one for the highest mark. */
   bars: readonly { from: number; count: number }[];
 }

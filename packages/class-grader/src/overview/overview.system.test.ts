@@ -40,7 +40,7 @@ test('each student who needs action counts once, and a low or settled grade need
 });
 
 test('a first run has no changes, later first grades take one line, and a removed submission needs action only if the roster has no grade', async () => {
-  const { write, run, result } = createSmallClass();
+  const { write, run, result } = createSmallClass(stage);
   const names = ['ada', 'ben', 'cy', 'dan', 'eve', 'fay'];
   const roster = (grade: string): string =>
     write('roster.csv', ['Name,Login,Raft Weekend', ...names.map((name) => `${name},${name}1,${grade}`)].join('\n'));

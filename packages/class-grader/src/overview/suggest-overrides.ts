@@ -1,4 +1,4 @@
-/** Writes the overrides that end the mentor's actions. Unlike an edit of a submission, an override outlasts the next download. */
+/** Writes the overrides that end the mentor's actions. Unlike an edit of a submission, an override outlasts the next download of the same files. */
 import { resolve } from 'node:path';
 import { courseStages } from '@weekend/workshop/marks/counted';
 import { type Course, courseFileName, privateFileOf } from '@weekend/workshop/marks/course';
@@ -29,12 +29,17 @@ export function suggestOverrides(report: CountedReport, course: Course, plan: Pl
 }
 
 function linesOf(row: StudentRow): string[] {
-  const key = row.logins?.[0] ?? row.id ?? row.student;
-  const student = /^\w[\w.@-]*$/.test(key) ? key : JSON.stringify(key);
-  const comment = key === nameOf(row) ? '' : ` # ${nameOf(row).replaceAll(/\s+/g, ' ')}`;
+  const login = row.logins?.[0] ?? row.id ?? row.student;
+  const student = /^\w[\w.@-]*$/.test(login) ? login : JSON.stringify(login);
+  const name = login === nameOf(row) ? [] : [nameOf(row)];
   const targets = new Set([...(row.undecided ?? []), ...findBrokenStages(row)]);
   return (targets.size === 0 || targets.has('mark') ? ['mark'] : [...targets]).map((target) => {
-    const rule = target === 'mark' || target === 'days-late' ? target : `stage: ${target}, points`;
-    return `  - { student: ${student}, ${rule}: NUMBER, reason: "TEXT" }${comment}`;
+    const [stage, key = 'points'] = target.split('/');
+    const rule = target === 'mark' || target === 'days-late' ? target : `stage: ${stage}, ${key}`;
+    const value = key === 'file' ? '"FILE"' : 'NUMBER';
+    const result = row.stages.find((each) => each.stage === stage);
+    const versions = key === 'file' && result?.kind === 'refused' ? (result.versions ?? []) : [];
+    const comment = [...name, ...versions].join(' | ').replaceAll(/\s/g, ' ');
+    return `  - { student: ${student}, ${rule}: ${value}, reason: "TEXT", for: ${row.fingerprint} }${comment && ` # ${comment}`}`;
   });
 }

@@ -324,7 +324,7 @@ test.for<[string, Buffer, number]>([
   expect(() => parseRoster(bytes)).toThrow(new RegExp(`line ${line}: .*"CSV UTF-8"`));
 });
 
-test('the one column that contains Raft Weekend gets the grades, with the maximum in its name', () => {
+test('Brightspace’s column Raft Weekend gets the grades, with the maximum in its suffix', () => {
   const column = 'Raft Weekend Points Grade <Numeric MaxPoints:20>';
   const { lines } = fill(`Username,Essay draft,${column},End-of-Line Indicator\n#ada1,3,,#`, 'ada1');
   expect(lines).toEqual([`Username,${column},End-of-Line Indicator`, '#ada1,18,#']);

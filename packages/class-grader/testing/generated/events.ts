@@ -7,7 +7,7 @@ import type { Teacher } from './teacher.ts';
 interface Progress {
   teacher: Teacher;
   stages: readonly string[];
-  /** The students whose files and time the teacher has once mixed up. */
+  /** The students whose files and time the teacher has once mixed up, or whose override is outdated. */
   unclear: Set<number>;
 }
 
@@ -51,8 +51,7 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
   async look(scene) {
     const { teacher } = scene;
     expectRefusal(await teacher.grade({ ...teacher.options(), stage: ['gossip'] }), /--new-calculation/);
-    const { course: _, ...options } = teacher.options();
-    await check(scene, options);
+    await check(scene);
   },
 
   async 'other-rules'(scene) {
@@ -75,18 +74,17 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
     expectRefusal(await teacher.grade(options), /--column/);
     const outcome = await teacher.grade({ ...options, column: title });
     expectGrades({ ...teacher.given, hasRules: false }, outcome, { stages: ['election', 'gossip'], title });
-    // The remembered rules are now those of the second assignment.
-    const { course: _rules, ...withoutRules } = teacher.options();
-    expectRefusal(await teacher.grade(withoutRules), /--new-calculation/);
-    await check(scene);
+    // The last gradebook has the rules of the second assignment.
+    expectRefusal(await teacher.grade(teacher.options()), /second.yaml.*--new-calculation/);
+    await check(scene, { ...teacher.options(), newCalculation: true });
   },
 
   /** Earlier releases wrote no settings. An appeal shows whether their grades are recognized. */
   async upgrade(scene) {
-    const { teacher, before, student, stages } = scene;
+    const { teacher, student } = scene;
     teacher.remove('class-graded/settings.json');
     if (hasOneHandIn(student)) change(scene, { hasAppeal: true });
-    await check(scene, { ...teacher.options(), ...(!before.hasRules && { stage: [...stages] }) });
+    await check(scene);
   },
 };
 
@@ -104,6 +102,8 @@ async function submitAgain(scene: Scene): Promise<void> {
   const hasTimes = isMoodle(before) && !team.some(({ hasUnreadableTime }) => hasUnreadableTime);
   const mistake = hasTimes && kind !== 'second-download' ? kind : undefined;
   if (mistake) for (const { id } of team) unclear.add(id);
+  // An override does not outlast the files that it was given for.
+  for (const { id } of team.filter((each) => before.hasRules && (each.override || each.hasAppeal))) unclear.add(id);
   if (mistake === 'old-download') await check(scene);
   teacher.download();
   if (mistake === 'old-worksheet') await check(scene, teacher.options(teacher.export(before)));

@@ -25,7 +25,8 @@ function expectGrade(given: Class, student: Student, outcome: Outcome, { stages,
   // A learning system gets no row without a grade, and a list keeps its cell.
   const unchanged = given.system === 'list' ? cellOf(exported, student, title) : undefined;
   const isTrue =
-    isGrade(cell, grade) || (cell === unchanged && isGrade(findRoundedGrade(student, outcome, title), grade));
+    isGrade(findShownCell(given, student, outcome, cell), grade) ||
+    (cell === unchanged && isGrade(findRoundedGrade(student, outcome, title), grade));
   if (handGrade !== '') assert.ok(cell === unchanged || cell?.replace(/\.0+$/, '') === handGrade, context);
   else if (grade === undefined || (!isTrue && unclear?.has(student.id))) {
     assert.equal(cell, unchanged, context);
@@ -41,6 +42,10 @@ export function expectRefusal({ lines, table }: Outcome, wayOut: RegExp): void {
   assert.equal(table, undefined, `a gradebook was written:\n${lines.join('\n')}`);
   assert.match(lines.findLast((line) => line.startsWith('No gradebook')) ?? '', wayOut);
 }
+
+/** Returns the cell after the upload. Moodle gets no row for a grade that it already has. */
+const findShownCell = (given: Class, student: Student, { exported }: Outcome, cell?: string): string | undefined =>
+  cell ?? (given.system.startsWith('moodle') ? cellOf(exported, student) : undefined);
 
 const expectComment = (table: string[][], student: Student): void =>
   assert.ok(rowOf(table, student)?.at(-1)?.startsWith(student.comment) ?? true, 'the comment is lost');

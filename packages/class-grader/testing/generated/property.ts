@@ -5,9 +5,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { play } from './events.ts';
-import { expectGrades, expectRefusal } from './expectations.ts';
+import { expectGrades } from './expectations.ts';
 import { rosterOf } from './files.ts';
-import { type Class, handGradeOf, stagesOf, studentsOf, type Term, terms } from './model.ts';
+import { type Class, handGradeOf, studentsOf, type Term, terms } from './model.ts';
 import { cellOf, Teacher } from './teacher.ts';
 
 /** Throws an error with a term that breaks a rule: the smallest one, or with `endOnFailure` the first. */
@@ -22,23 +22,20 @@ async function checkTerm(term: Term): Promise<void> {
     // The true grade of a student does not depend on a classmate.
     await gradeFirst(new Teacher(join(root, 'larger'), { ...given, students: [...given.students, given.classmate] }));
     const teacher = new Teacher(join(root, 'term'), given);
-    const stages = await gradeFirst(teacher);
-    if (!stages) return;
-    const progress = { teacher, stages, unclear: new Set<number>() };
+    await gradeFirst(teacher);
+    const progress = { teacher, stages: given.stages, unclear: new Set<number>() };
     for (const event of term.events) await play(event, progress);
   } finally {
     rmSync(root, { recursive: true, force: true });
   }
 }
 
-/** Returns the stages that count, or `undefined` if they are unclear. */
-async function gradeFirst(teacher: Teacher): Promise<readonly string[] | undefined> {
+async function gradeFirst(teacher: Teacher): Promise<void> {
   const { given } = teacher;
-  const [first, stages] = [await teacher.grade(teacher.options()), stagesOf(given)];
-  if (!stages) return void expectRefusal(first, /Name the stages that you taught/);
-  expectGrades(given, first, { stages });
+  const first = await teacher.grade(teacher.options());
+  expectGrades(given, first, given);
   teacher.upload(first);
-  // The teacher adds a comment, and names only the roster.
+  // The teacher adds a comment, and repeats the command.
   const isMoodle = given.system.startsWith('moodle');
   const commented = first.table?.map((row, i) =>
     isMoodle && i > 0 ? row.with(-1, `${row.at(-1)} Appeal heard.`.trim()) : row,
@@ -46,9 +43,7 @@ async function gradeFirst(teacher: Teacher): Promise<readonly string[] | undefin
   const exported = rosterOf(given, (student) => cellOf(first.table ?? [], student) ?? handGradeOf(given, student)).map(
     (row) => (isMoodle && commented?.find(([id]) => id === row[0])) || row,
   );
-  const { course: _, ...options } = teacher.options(exported);
-  const second = await teacher.grade(options);
-  assert.deepEqual(second.table, commented, 'a second run changes the gradebook');
+  const second = await teacher.grade(teacher.options(exported));
+  assert.deepEqual(second.table, isMoodle ? commented?.slice(0, 1) : commented, 'a second run changes the gradebook');
   assert.doesNotMatch(second.lines.join('\n'), /gradebook (gets|changes)|in the last run, now/);
-  return stages;
 }

@@ -64,11 +64,13 @@ export class Teacher {
     });
   }
 
-  /** Returns the options that name the rules, the roster and the column. */
+  /** Returns the options that name the rules or the stages, the roster and the column. */
   options(roster: string[][] = this.export()): MarkingOptions {
     return {
       roster: this.write({ 'roster.csv': stringify(roster) }),
-      ...(this.given.hasRules && { course: this.write({ 'rules.yaml': rulesOf(this.given) }) }),
+      ...(this.given.hasRules
+        ? { course: this.write({ 'rules.yaml': rulesOf(this.given) }) }
+        : { stage: [...this.given.stages] }),
       ...(this.given.hasSecondAssignment && { column: 'Raft Weekend' }),
     };
   }

@@ -17,10 +17,10 @@ export interface Contents {
   entries: readonly Entry[];
   /** One sentence for each archive that could not be opened. */
   problems: readonly string[];
+  /** These archives. */
+  unopened: readonly Entry[];
   /** The error behind each problem. */
   errors: readonly unknown[];
-  /** The last attempt with such an archive, or 0. */
-  unreadAttempt: number;
 }
 
 /** Archives are opened up to this nesting depth. */
@@ -31,7 +31,8 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
   let entries: Entry[] = [];
   const problems: string[] = [];
   const errors: unknown[] = [];
-  let [bytes, unreadAttempt] = [0, 0];
+  const unopened: Entry[] = [];
+  let bytes = 0;
   const add = async (listed: readonly Entry[], depth: number): Promise<void> => {
     const archives = new Set(ownFiles(listed).filter(({ kind, path }) => kind === 'file' && isArchiveName(path)));
     // The workshop's files stay in the list, because a stage's file can import a file in a folder of any name.
@@ -44,13 +45,13 @@ export async function openArchives(files: readonly Entry[]): Promise<Contents> {
       } catch (error) {
         problems.push(t('hand-in-archive', { file: shorten(archive.path), why: reasonOf(error) }));
         errors.push(error);
-        unreadAttempt = Math.max(unreadAttempt, archive.attempt ?? 0);
+        unopened.push(archive);
       }
     }
   };
   await add(files, 0);
   if (entries.filter(({ path }) => isCodeName(path)).length > maxSourceFiles) throw tooManyFiles(maxSourceFiles);
-  return { entries, problems, errors, unreadAttempt };
+  return { entries, problems, unopened, errors };
 }
 
 /** Lists an archive. `bytes`: the size of all archives in memory so far. */

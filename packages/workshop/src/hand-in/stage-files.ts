@@ -43,15 +43,20 @@ export interface StageSource {
 /**
  * Finds the files of a stage in a submission. Returns `undefined` if the stage was not submitted. Throws a
  * `SubmissionError` if it cannot be read. If several attempts have the same solution, the earliest one counts.
+ * `chosen`: the path of the version that the teacher has chosen.
  */
-export async function findStageFiles(stage: Stage, entries: readonly Entry[]): Promise<StageFiles | undefined> {
-  const latest = await findLatest(stage, entries);
+export async function findStageFiles(
+  stage: Stage,
+  entries: readonly Entry[],
+  chosen?: string,
+): Promise<StageFiles | undefined> {
+  const latest = await findLatest(stage, entries, chosen);
   if (!latest || latest.rivals.length > 0) return latest;
 
   const attempts = [...new Set(entries.map(({ attempt = 0 }) => attempt))].sort((a, b) => a - b);
   for (const until of attempts.filter((each) => each < latest.lastAttempt)) {
     const submitted = entries.filter(({ attempt = 0 }) => attempt <= until);
-    const earlier = await findLatest(stage, submitted).catch(ignoreUnreadable);
+    const earlier = await findLatest(stage, submitted, chosen).catch(ignoreUnreadable);
     if (earlier?.rivals.length === 0 && textOf(earlier) === textOf(latest))
       return { ...earlier, lastAttempt: latest.lastAttempt };
   }
@@ -65,9 +70,11 @@ function ignoreUnreadable(error: unknown): undefined {
 const textOf = ({ files }: StageFiles): string =>
   JSON.stringify(files.map(({ path, text }) => [path, text.replaceAll('\r\n', '\n').trimEnd()]));
 
-async function findLatest(stage: Stage, entries: readonly Entry[]): Promise<StageFiles | undefined> {
-  const [newest, ...older] = await findVersions(stage, entries);
+async function findLatest(stage: Stage, entries: readonly Entry[], chosen?: string): Promise<StageFiles | undefined> {
+  const versions = await findVersions(stage, entries);
+  const newest = chosen === undefined ? versions[0] : findChosen(versions, chosen);
   if (!newest) return undefined;
+  const older = versions.filter((each) => each !== newest);
   const solution = await readStageFiles(stage, newest, entries);
   const attempts = [...new Set(solution.flatMap(({ entry }) => entry.attempt ?? []))];
   const names = nameVersions([newest, ...older.filter(({ isComplete }) => isComplete)]);
@@ -75,9 +82,18 @@ async function findLatest(stage: Stage, entries: readonly Entry[]): Promise<Stag
     files: solution,
     source: { ...names, attempts },
     isStub: newest.isStub,
-    rivals: findRivals(stage, newest, older).map(({ path }) => shorten(path)),
+    rivals: chosen === undefined ? findRivals(stage, newest, older).map(({ path }) => shorten(path)) : [],
     lastAttempt: Math.max(0, ...attempts),
   };
+}
+
+/** Returns the first version with this path, in full or as the reports show it. Throws a `SubmissionError` if there is none. */
+function findChosen<Version extends SourceFile>(versions: readonly Version[], chosen: string): Version {
+  const paths = versions.map(({ entry }) => entry.path);
+  const fitting = paths.filter((path) => [path, shorten(path)].some((each) => each.normalize() === chosen.normalize()));
+  const version = new Set(fitting).size === 1 && versions.find(({ entry }) => entry.path === fitting[0]);
+  if (version) return version;
+  throw new SubmissionError(t('hand-in-no-version', { file: chosen, versions: paths.map(shorten).join(', ') || '–' }));
 }
 
 /** Reads the file `main` and the files that it imports. Throws a `SubmissionError` if they exceed a limit. */

@@ -10,7 +10,7 @@ import { decodeLines } from '../files/decode-lines.ts';
 import { type Stage, stages } from '../stages.ts';
 import { type Counted, courseStages } from './counted.ts';
 import { courseFileNames as sharedNames } from './course-file-names.ts';
-import type { Course, Milestones } from './rules.ts';
+import type { Course } from './rules.ts';
 
 export { courseFileName } from './course-file-names.ts';
 export type { Course, Milestones } from './rules.ts';
@@ -21,22 +21,16 @@ const privateName = 'course.private.yaml';
 /**
  * Reads the given file, or `course.yaml` or `course.yml` in the current folder or the root. Returns `undefined` if there is none.
  * The private file is read only if it is given, and then together with the shared file beside it.
- * `milestones`: what counts if the course does not say it.
  */
-export async function loadCourse(given?: string, milestones?: Milestones): Promise<Course | undefined> {
+export async function loadCourse(given?: string): Promise<Course | undefined> {
   const file = given ?? findFile(['.', root], sharedNames);
   if (file === undefined) return undefined;
 
   // Loaded late, so that its libraries do not slow down commands without a course.
   const { parseCourse, parsePrivateFile } = await import('./parse-course.ts');
   const shared = basename(file) === privateName ? findFile([dirname(file)], sharedNames) : undefined;
-  if (shared === undefined) return parseCourse(readCourseText(file), file, milestones);
-  return parsePrivateFile(
-    readCourseText(file),
-    file,
-    parseCourse(readCourseText(shared), shared, milestones),
-    milestones,
-  );
+  if (shared === undefined) return parseCourse(readCourseText(file), file);
+  return parsePrivateFile(readCourseText(file), file, parseCourse(readCourseText(shared), shared));
 }
 
 /** Returns the course's file in the root, whatever the current folder is. */

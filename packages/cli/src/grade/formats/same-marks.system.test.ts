@@ -1,5 +1,5 @@
 /** Tests that `grade`, `class grade` and each format give the same marks. */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/system/paths';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
@@ -46,6 +46,31 @@ test.for([{ course: undefined }, { course: 'stages: [concurrency]' }])(
         'max-score': 100,
       });
     }
+  },
+);
+
+test.for([
+  { name: 'finished', milestones: 'main-path', code: 0, earned: 18, possible: 18 },
+  { name: 'finished', milestones: 'all', code: 1, earned: 18, possible: 100 },
+] as const)(
+  'if $milestones counts, both commands and all files give a $name main path $earned of $possible and the exit code $code',
+  async ({ name, milestones, code, earned, possible }) => {
+    const { folder } = createClass(`stages: [concurrency]\nmilestones: ${milestones}`);
+    for (const other of Object.keys(files))
+      if (other !== name) rmSync(join(folder, 'class', other), { recursive: true });
+    const start = (command: string) => startWeekend(command.split(' '), process.env, folder);
+    const read = (file: string): string => readFileSync(join(folder, 'class-graded', file), 'utf8');
+
+    for (const command of [`grade --submission class/${name}`, 'class grade class --no-docker'])
+      expect(await start(command), command).toMatchObject({
+        code,
+        stdout: expect.stringContaining(`${earned} of ${possible}`),
+      });
+    expect(read('class.csv')).toContain(`${name},${earned},${possible},`);
+    expect(read('class.html')).toContain(`>${earned} of ${possible}<`);
+    expect(JSON.parse(read('class.json')).students).toMatchObject([
+      { passed: code === 0, points: { earned, possible } },
+    ]);
   },
 );
 
