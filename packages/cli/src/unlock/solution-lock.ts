@@ -17,7 +17,7 @@ export const sealedReferences = 'kit/references.json';
 export const readableReferences = 'solutions/.readable';
 
 /** `key` and `confirmation` say what opens the solution. Nothing opens it with `course` or `no-copy`. */
-export type Lock = 'open' | 'key' | 'course' | 'no-copy' | 'confirmation';
+type Lock = 'open' | 'key' | 'course' | 'no-copy' | 'confirmation';
 
 /** Returns the first lock that applies. Throws if that depends on a `course.yaml` with a mistake. */
 export function findLock(stage: Stage): Lock {
