@@ -51,13 +51,15 @@ function insert(stage: Stage, samples: readonly Sample[]): string {
   return [stub, ...copies].join('\n');
 }
 
-/** Returns the stub with each code block of a step below that step's comment, such as `// Step 2:`, and without merging. */
+/** Returns the stub with each code block of a step below that step's comment, such as `// Step 2:`, or in its empty handler. */
 function fillSkeleton(stage: Stage, language: 'en' | 'ja'): string {
   let text = workspacePaths.originalStub(stage).replaceAll(/^ *notWritten\('\w+ – .*$/gm, '');
   const steps = readTask(stage, language).steps.filter((step) => !replacesLines(step));
   for (const { number, markdown } of steps)
     for (const { code, handler } of samplesIn(stage, markdown, false)) {
-      const slot = new RegExp(`^  ${handler}\\((?:(?!^  \\},)[^])*// Step ${number}:.*\\n`, 'm');
+      const belowComment = `(?:(?!^  \\},)[^])*// Step ${number}:.*\\n`;
+      const inEmptyHandler = '.*\\n *// Main path\\.\\n(?=\\s*\\},)';
+      const slot = new RegExp(`^  ${handler}\\((?:${belowComment}|${inEmptyHandler})`, 'm');
       if (handler) expect(text).toMatch(slot);
       text = handler ? text.replace(slot, (found) => found + code) : text + code;
     }
