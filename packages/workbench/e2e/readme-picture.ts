@@ -53,7 +53,7 @@ const captions = `
 }
 .failure .sentence::after { content: "1 · What your code did"; top: -22px; right: 8px; }
 .lanes-deciding::after { content: "2 · When it happened"; top: 6px; left: 6px; }
-.editor .ran:not(.ran ~ .ran)::after { content: "3 · Your lines that ran"; top: 8px; left: 30rem; white-space: nowrap; }`;
+.editor .ran:not(.ran ~ .ran)::after { content: "3 · Your lines and values"; top: 8px; left: 30rem; white-space: nowrap; }`;
 
 const browser = await launch();
 const whole = await openWhole();
@@ -65,7 +65,7 @@ try {
   await page.goto(`${whole.link}#/grade/election/one-vote-a-term`);
   await page.locator('.editor').waitFor();
   whole.save('election', attempt);
-  for (const selector of ['.lanes-deciding', '.ran']) await page.locator(selector).first().waitFor();
+  for (const selector of ['.lanes-deciding', '[data-values]']) await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });
   await page.screenshot({ path: join(root, 'docs/figures/workbench.png') });
   await page.close();

@@ -5,6 +5,7 @@ import type { Handlers } from '@weekend/grading/stages';
 import { startRecording } from '@weekend/protocol/execution';
 import { displayPath } from '@weekend/system/paths';
 import { instrument } from './instrument.ts';
+import { installValueRecorder } from './values/record-values.ts';
 
 export interface InstrumentedModule {
   module: Handlers;
@@ -15,7 +16,7 @@ export interface InstrumentedModule {
 const marker = '?instrumented';
 
 /** Starts recording, and loads the file and the student's files that it imports. Call this once. */
-export async function loadInstrumented(submission: string): Promise<InstrumentedModule> {
+export async function loadInstrumented(submission: string, records?: 'values'): Promise<InstrumentedModule> {
   const sources: Record<string, string[]> = {};
   registerHooks({
     resolve(specifier, context, next) {
@@ -34,11 +35,12 @@ export async function loadInstrumented(submission: string): Promise<Instrumented
       // With another name, the copy does not get the breakpoints of the original file.
       return {
         format: 'module',
-        source: `${instrument(javaScript, name)}\n//# sourceURL=instrumented`,
+        source: `${instrument(javaScript, name, records)}\n//# sourceURL=instrumented`,
         shortCircuit: true,
       };
     },
   });
   startRecording();
+  installValueRecorder();
   return { module: await import(pathToFileURL(submission).href + marker), sources };
 }

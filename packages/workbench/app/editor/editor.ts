@@ -18,10 +18,11 @@ import { classHighlighter } from '@lezer/highlight';
 import { computed, effect } from '@preact/signals';
 import { basicSetup } from 'codemirror';
 import { findChange } from '../../server/editor/versions.ts';
-import { type Marks, markedLines } from '../pages/grade/marks.ts';
+import { isInFile, type Marks, markedLines } from '../pages/grade/marks.ts';
 import type { EditorStage } from './data.ts';
 import { findFunction } from './find-function.ts';
 import { indentPaste } from './indent-paste.ts';
+import { lineValues, setValues } from './line-values.ts';
 import { enterAfterWholeWord, typeScriptSupport } from './typescript-support.ts';
 import { workspace } from './workspace.tsx';
 
@@ -110,6 +111,7 @@ function createState(stage: EditorStage, file: string): EditorState {
       syntaxHighlighting(classHighlighter),
       typeScriptSupport(stage, file),
       marksField,
+      lineValues,
       matchMedia('(max-width: 700px)').matches ? EditorView.lineWrapping : [],
       EditorView.contentAttributes.of({ 'aria-label': file, 'aria-describedby': 'editor-keys', tabindex: '0' }),
       EditorView.updateListener.of(save),
@@ -123,7 +125,8 @@ function drawMarks(view: EditorView, file: string, marks: Marks): number[] {
   const lines = new Set(markedLines(marks, file, doc.toString()).filter((line) => line <= doc.lines));
   const starts = [...lines].map((line) => doc.line(line).from);
   const decorations = starts.map((start) => Decoration.line({ class: marks.kind }).range(start));
-  view.dispatch({ effects: setMarks.of(Decoration.set(decorations, true)) });
+  const own = marks.kind === 'ran' ? marks.lines.filter((each) => isInFile(file, each)) : [];
+  view.dispatch({ effects: [setMarks.of(Decoration.set(decorations, true)), setValues.of(own)] });
   return starts;
 }
 
