@@ -1,5 +1,5 @@
 /** Chooses the few rows of values that a report shows for one call: those nearest to its last decision. */
-import type { CodeLine, ValueRow } from '@weekend/grading/code-lines';
+import type { CodeLine, ValuePart, ValueRow } from '@weekend/grading/code-lines';
 import type { RecordedCall } from '@weekend/protocol';
 import { functionOf, readSteps, type Step } from './read-steps.ts';
 import { observationsOf, type Scope } from './record-values.ts';
@@ -52,7 +52,16 @@ export function chooseRows(call: RecordedCall, lines: readonly CodeLine[], failu
     const isNews = textsOf(row).some((text) => !shown.includes(text));
     if (isNews && rows.length < maxRows && !rows.some((each) => isSameLine(each, row))) rows.push(row);
   }
-  return rows;
+  return rows.filter((row) => !isRepeatedIn(row, rows));
+}
+
+/** Returns whether the row has only one variable, which another row compares: `match = 0` beside `match + 1 = 1`. */
+function isRepeatedIn(row: ValueRow, rows: readonly ValueRow[]): boolean {
+  const [text = '', ...more] = textsOf(row);
+  const name = /^(\w+) = /.exec(text)?.[1];
+  const inputs = rows.flatMap((other) => (other === row ? [] : other.runs.flatMap((run) => run.inputs)));
+  const isArithmetic = ({ text: input }: ValuePart): boolean => input.replace(/ [+-] \d+ = .*/, '') === name;
+  return more.length === 0 && inputs.some((input) => input.text === text || isArithmetic(input));
 }
 
 /** Returns the last run of each line, within the last call of its function. Of a loop on one line, keeps the body. */
