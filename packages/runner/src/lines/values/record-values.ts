@@ -14,8 +14,12 @@ export interface Observation {
 /** A call with more values shows none, because its last ones are missing. */
 const maxObservations = 3000;
 
+/** Limits the time and the memory of one recording. A longer one shows no values. */
+const maxTotal = 500_000;
+
 const logs = new WeakMap<RecordedCall, Observation[]>();
 let isOn = false;
+let total = 0;
 
 /** Lets instrumented files record values. Call this before they load. */
 export function installValueRecorder(): void {
@@ -25,6 +29,7 @@ export function installValueRecorder(): void {
 /** Records values only while `run` runs, because this takes time. */
 export async function recordingValues<Result>(run: () => Promise<Result>): Promise<Result> {
   isOn = true;
+  total = 0;
   try {
     return await run();
   } finally {
@@ -34,7 +39,7 @@ export async function recordingValues<Result>(run: () => Promise<Result>): Promi
 
 export function observationsOf(call: RecordedCall): readonly Observation[] {
   const log = logs.get(originalCall(call)) ?? [];
-  return log.length < maxObservations ? log : [];
+  return log.length < maxObservations && total < maxTotal ? log : [];
 }
 
 const unreadable = Symbol('unreadable');
@@ -56,7 +61,7 @@ export class Scope {
 
   /** Begins the scope of site `id`. The sites of its variables follow that site. */
   enter(id: number, ...variables: unknown[]): Scope {
-    if (!isOn) return this.#log ? new Scope(this.module) : this;
+    if (!isOn || total >= maxTotal) return this.#log ? new Scope(this.module) : this;
     const site = this.module.sites[id];
     // A function that starts while no call runs could belong to any earlier call, so it records nothing.
     const isOwn = site?.role === 'function' || !this.site;
@@ -68,7 +73,7 @@ export class Scope {
 
   saw<Value>(id: number, value: Value): Value {
     const site = this.module.sites[id];
-    if (site && this.#log && this.#log.length < maxObservations)
+    if (site && this.#log && this.#log.length < maxObservations && ++total < maxTotal)
       this.#log.push({ scope: this, site, value: capture(site, value) });
     return value;
   }
