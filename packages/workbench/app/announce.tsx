@@ -1,7 +1,13 @@
 /** Announces events to screen readers. */
 import { signal } from '@preact/signals';
+import { isConnected } from './pages/server.ts';
 
 const said = signal('');
+
+// A screen reader can read the last sentence again. Without the workbench, its result may belong to earlier files.
+isConnected.subscribe((isOpen) => {
+  if (!isOpen) said.value = '';
+});
 
 /** Announces a sentence. Sentences that arrive within 120 ms are combined, and a repeated sentence is announced again. */
 export function announce(sentence: string): void {

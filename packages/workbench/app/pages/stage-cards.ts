@@ -37,7 +37,11 @@ export class StageCards {
     if (version === this.#version) this.show(loaded);
   }
 
-  /** A page that closes shows no cards, because it no longer notices saves. */
+  /** Forgets the cards of a page that closes, because it no longer notices saves. Without a workbench, they stay unconfirmed. */
+  close(): void {
+    if (isConnected.peek()) this.show([]);
+  }
+
   show(cards: readonly StageCard[]): void {
     this.#version++;
     batch(() => {
