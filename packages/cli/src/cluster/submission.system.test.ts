@@ -178,7 +178,9 @@ test.for(['Compose', 'Swarm'])('with %s, a hand-in gets no volumes that may have
   const before = read(cwd, 'out.yml');
   expect(run('--submission', zip('Ben'))).toMatchObject(refusal);
   expect(run(`--lineup=election=${zip('Ben')}`)).toMatchObject(refusal);
-  expect(run('--submission', zip('Ben'), '-o', 'ben.yml')).toMatchObject(refusal);
+  expect(run('--submission', zip('Ben'), '-o', 'ben.yml').stderr).toMatch(
+    kind === 'Swarm' ? 'could get the volumes' : 'with the cluster of out.yml',
+  );
   expect(read(cwd, 'out.yml')).toBe(before);
 
   expect(run('--lineup=election=mine')).toMatchObject({ status: 0 });
