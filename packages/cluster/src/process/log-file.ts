@@ -17,7 +17,11 @@ export async function* readLogFile(file: string, part: LogPart): AsyncGenerator<
   yield* createReadStream(file, { fd, start, end: Math.max(0, size - 1), encoding: 'utf8' });
 }
 
-export async function followLogFile(file: string, write: (text: string) => void, until: AbortSignal): Promise<void> {
+export async function followLogFile(
+  file: string,
+  write: (text: string) => Promise<void>,
+  until: AbortSignal,
+): Promise<void> {
   const decoder = new TextDecoder();
   let position = 0;
   while (!until.aborted) {
@@ -26,7 +30,7 @@ export async function followLogFile(file: string, write: (text: string) => void,
       : []) {
       if (until.aborted) return;
       position += bytes.length;
-      write(decoder.decode(bytes, { stream: true }));
+      await write(decoder.decode(bytes, { stream: true }));
     }
     // The pause throws when the signal is aborted. The loop then ends normally.
     await pause(interval, undefined, { signal: until }).catch(() => {});
