@@ -21,7 +21,7 @@ export function describeValues(
   const text = report.mistake && mistakeText(stage, report.mistake, 'en');
   const last = calls.at(-1);
   // A test without events stops at the first wrong result, such as that of the second `open` of a log.
-  const isChecked = !turn && last === report.calls?.at(-1) && text?.found.includes(`\`${code.functions}\``);
+  const isChecked = !turn && last === report.calls?.at(-1) && text?.found.includes(`\`${last?.name}\``);
   const found = calls.length === 1 || isChecked ? last && { call: last } : findNamedCall(calls, report.mistake);
   if (!found) return undefined;
 
