@@ -2,6 +2,8 @@
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { findStage } from '@weekend/workshop/stages';
+import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { expect, test } from 'vitest';
@@ -113,6 +115,7 @@ test.for(['mark: 50', 'stage: 3, points: 50', 'days-late: 0'])(
     const course = write('course.yaml', rules);
     expect((await run({ course, roster: write('roster.csv', list()) })).grade).toBe(grade);
     write('class/ada/report.pdf', 'no code');
+    write('class/ada/gossip.ts', workspacePaths.originalStub(findStage('gossip')));
     expect((await run({ regrade: true })).grade).toBe(grade);
 
     write('class/ada/election.ts', solution(2));
@@ -130,6 +133,15 @@ test.for(['mark: 50', 'stage: 3, points: 50', 'days-late: 0'])(
     expect([(await run()).grade, (await run()).grade]).toEqual(['20', '20']);
   },
 );
+
+test('points for a student without a submission do not hide later work', async () => {
+  const { write, run } = createSmallClass();
+  write('class/ben/election.ts', solution(1));
+  const course = write('course.yaml', 'stages: 3\noverrides: { student: ada, stage: 3, points: 30, reason: oral }');
+  expect((await run({ course, roster: write('roster.csv', list()) })).grade).toBe('30');
+  write('class/ada/election.ts', solution(99));
+  expect((await run()).grade).toBe('');
+});
 
 test('an offered override fits each download of the same files, and no other files, also in a new results folder', async () => {
   const { write, run, result } = createSmallClass();
