@@ -71,7 +71,7 @@ const walks: Record<string, readonly Row[]> = {
     ['cluster kill n3', 0, /n3 was killed/],
     ['cluster start n3', 0, /n3 is running again/],
     ['cluster stop', 0, /its data is kept/],
-    ['cluster down', 0, /its data deleted/],
+    ['cluster down --yes', 0, /its data deleted/],
     ['cluster scenario steady --nodes 3 --lineup reference --timeout-factor 2', 0, /is linearizable/],
   ],
   'a gossip member': [
@@ -105,7 +105,7 @@ test.for(Object.entries(walks))('the commands of %s work', async ([, rows]) => {
   const folder = createFolder();
   const values = { PORT: `${await findFreePorts(10)}`, NAME: `ada-${process.pid}`, INVITATION: '' };
   if (rows.some(([line]) => line.startsWith('cluster up')))
-    onTestFinished(async () => void (await start(folder, 'cluster down').exited));
+    onTestFinished(async () => void (await start(folder, 'cluster down --yes').exited));
 
   for (const [line, code, expected] of rows) {
     const filled = line.replaceAll(/PORT|NAME|INVITATION/g, (name) => values[name as keyof typeof values]);
