@@ -4,23 +4,29 @@ import { keepResult } from '@weekend/workshop/learner/standing';
 import type { OfFiles, StageCard } from '../../server/http-types.ts';
 import { getJson, isConnected } from './server.ts';
 
+/** `closed`: the page has not noticed saves since it closed. `interrupted`: the connection was lost after the cards arrived. */
+type Freshness = 'fresh' | 'closed' | 'interrupted';
+
 export class StageCards {
   readonly #loaded: Signal<readonly StageCard[]> = signal([]);
-  readonly #isFromThisConnection: Signal<boolean> = signal(false);
+  readonly #freshness: Signal<Freshness> = signal<Freshness>('closed');
   /** Counts the requests and events that deliver cards, so that a slow response does not replace a newer one. */
   #version = 0;
 
   /** False from the loss of the connection until new cards arrive, because the files can change in that time. */
-  readonly isConfirmed: ReadonlySignal<boolean> = computed(() => isConnected.value && this.#isFromThisConnection.value);
+  readonly isConfirmed: ReadonlySignal<boolean> = computed(
+    () => isConnected.value && this.#freshness.value === 'fresh',
+  );
 
   /** Empty until the cards have loaded. Unconfirmed cards keep the student's position, but have no current result. */
-  readonly all: ReadonlySignal<readonly StageCard[]> = computed(() =>
-    this.isConfirmed.value ? this.#loaded.value : this.#loaded.value.map(keepResults),
-  );
+  readonly all: ReadonlySignal<readonly StageCard[]> = computed(() => {
+    if (this.#freshness.value === 'closed') return [];
+    return this.isConfirmed.value ? this.#loaded.value : this.#loaded.value.map(keepResults);
+  });
 
   constructor() {
     isConnected.subscribe((isOpen) => {
-      if (!isOpen) this.#isFromThisConnection.value = false;
+      if (!isOpen) this.#freshness.value = 'interrupted';
     });
   }
 
@@ -37,16 +43,17 @@ export class StageCards {
     if (version === this.#version) this.show(loaded);
   }
 
-  /** Forgets the cards of a page that closes, because it no longer notices saves. Without a workbench, they stay unconfirmed. */
+  /** Hides the cards until they load again. Without a workbench, they cannot load, so they stay unconfirmed. */
   close(): void {
-    if (isConnected.peek()) this.show([]);
+    this.#version++;
+    if (isConnected.peek()) this.#freshness.value = 'closed';
   }
 
   show(cards: readonly StageCard[]): void {
     this.#version++;
     batch(() => {
       this.#loaded.value = cards;
-      this.#isFromThisConnection.value = true;
+      this.#freshness.value = 'fresh';
     });
   }
 }
