@@ -25,7 +25,7 @@ const walks: Record<string, readonly Row[]> = {
     ['watch election', 'continues', /\d (points|steps)/],
   ],
   'a student with a mistake': [
-    ['hint election', 0, /another hint/],
+    ['hint election majority', 0, /another hint/],
     [`grade election --milestone majority ${wrong}`, 1, /✘/],
     [`replay election --milestone majority ${wrong}`, 1, /✘/],
     [`why election ${wrong}`, 1, /Two leaders/],
