@@ -20,17 +20,25 @@ const rules = fc.record({
   override: fc.constantFrom('', 'stage: 1, points: 9', 'days-late: 0'),
 });
 
-const flags = fc.record(
-  { stage: fc.constantFrom<string[]>(['1'], ['1', '3']), course: fc.constant(true), seed: fc.constant(7) },
-  { requiredKeys: [] },
-);
+const flags = fc
+  .tuple(
+    fc.constantFrom<{ stage?: string[]; course?: true }>(
+      {},
+      { stage: ['1'] },
+      { stage: ['1', '3'] },
+      { course: true },
+      { course: true, stage: ['1', '3'] },
+    ),
+    fc.constantFrom<{ seed?: number }>({}, { seed: 7 }),
+  )
+  .map(([counted, seed]) => ({ ...counted, ...seed }));
 
 /** Before each run, a student can hand in again, and the teacher can edit the course or change the flags. */
 const week = fc.record({
   download: fc.option(fc.record({ who: fc.nat(names.length - 1), handIn }), { freq: 2 }),
   rules: fc.option(rules, { freq: 2 }),
-  flags: fc.option(flags, { freq: 2 }),
-  newCalculation: fc.boolean(),
+  flags: fc.option(flags, { freq: 4 }),
+  newCalculation: fc.constantFrom(true, true, false),
 });
 
 const semesters = fc.record({
