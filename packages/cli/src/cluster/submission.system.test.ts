@@ -171,9 +171,9 @@ test.for(['Compose', 'Swarm'])('with %s, a hand-in gets no volumes that may have
   const run = (...args: string[]) => generate(...(kind === 'Swarm' ? ['--swarm'] : []), ...args);
   const refusal = { status: 2, stderr: expect.stringContaining('could get the volumes') };
   write('03-election');
-  expect(run('--submission', ada)).toMatchObject({ status: 0 });
   write('04-log-replication');
   expect(run('--submission', ada)).toMatchObject({ status: 0 });
+  expect(run('--submission', ada, '--lineup=log-replication=reference')).toMatchObject({ status: 0 });
 
   const before = read(cwd, 'out.yml');
   expect(run('--submission', zip('Ben'))).toMatchObject(refusal);
@@ -187,4 +187,14 @@ test.for(['Compose', 'Swarm'])('with %s, a hand-in gets no volumes that may have
   expect(run('--submission', zip('Ben'))).toMatchObject(refusal);
   mkdirSync(join(cwd, 'ben'));
   expect(run('--submission', zip('Ben'), '-o', 'ben/out.yml')).toMatchObject({ status: 0 });
+});
+
+test.for(['Compose', 'Swarm'])('with %s, a download that replaces the earlier one is another hand-in', (kind) => {
+  const { generate } = createGenerator();
+  const download = join(temporaryFolder(), 'submission.zip');
+  const run = () => generate(...(kind === 'Swarm' ? ['--swarm'] : []), '--submission', download);
+  cpSync(zip('Ada'), download);
+  expect([run().status, run().status]).toEqual([0, 0]);
+  cpSync(zip('Ben'), download);
+  expect(run()).toMatchObject({ status: 2, stderr: expect.stringMatching(/submission.zip.*another\s+student/s) });
 });

@@ -1,14 +1,17 @@
 /** Refuses to give other people's code the volumes of an earlier cluster, which can contain another student's keys. */
 import { existsSync, globSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { t } from '@weekend/messages/t';
 import { findEngine } from '@weekend/system/docker/engine';
 import { CommandRefused } from '@weekend/system/errors';
 import { tryRead } from '@weekend/system/files/atomic-file';
-import { displayPath, isInside, root } from '@weekend/system/paths';
+import { displayPath, root } from '@weekend/system/paths';
 import { quoteArgument } from '@weekend/system/terminal/command-line';
+import { readSolution } from '@weekend/workshop/files/solution';
 import { findOrigin } from '@weekend/workshop/hand-in/copies';
 import type { Lineup } from '@weekend/workshop/lineup';
+import type { Solution } from '@weekend/workshop/main-path';
 import { formatCompose } from '../attach/next-commands.ts';
 import { findNodesWithVolume } from './first-voters.ts';
 import { type GeneratedFile, parseGeneratedFile, settingsKey } from './generated-file.ts';
@@ -23,7 +26,7 @@ export async function refuseOtherComposeStore(
   hasKey: boolean,
 ): Promise<void> {
   refuseSharedProject(options, project);
-  const origin = findNewOrigin(options, earlier);
+  const origin = findNewHandIn(options, earlier);
   if (!origin) return;
   const docker = await findEngine();
   if (!docker && (earlier || hasKey)) throw new CommandRefused(t('compose-store-unknown', { origin }));
@@ -46,7 +49,7 @@ function refuseSharedProject(options: ComposeOptions, project: string): void {
     const text = path === options.output ? '' : tryRead(path);
     // Parsing a large file, such as pnpm's lockfile, is slow.
     const file = text.includes(settingsKey) ? parseGeneratedFile(text) : undefined;
-    const origin = file?.project === project && findNewOrigin(options, file);
+    const origin = file?.project === project && findNewHandIn(options, file);
     if (origin) throw new CommandRefused(t('compose-shared-store', { origin, file: displayPath(path) }));
   }
 }
@@ -57,21 +60,31 @@ export function refuseOtherStackStore(
   earlier: GeneratedFile | undefined,
   keyFile: string,
 ): void {
-  const origin = findNewOrigin(options, earlier);
+  const origin = findNewHandIn(options, earlier);
   const files = [...(earlier ? [options.output] : []), ...(existsSync(keyFile) ? [keyFile] : [])];
   if (origin && files.length > 0)
     throw new CommandRefused(t('stack-other-store', { origin, files: files.map(displayPath).join(', ') }));
 }
 
-/** Returns a hand-in that the earlier file does not run. All files in the folder of `--submission` are one hand-in. */
-function findNewOrigin(
-  { lineup, submission }: ComposeOptions | StackOptions,
-  earlier: GeneratedFile | undefined,
-): string | undefined {
-  const listOrigins = (files: Lineup): string[] =>
-    Object.values(files)
-      .flatMap((file) => findOrigin(resolve(root, file)) ?? [])
-      .map((origin) => (submission && isInside(origin, submission) ? submission : origin));
-  const known = listOrigins(earlier?.lineup ?? {});
-  return listOrigins(lineup).find((origin) => !known.includes(origin));
+/**
+ * Returns the name of a hand-in that the earlier file does not run. The same path is not enough, because each download can
+ * replace `submission.zip` with another student's work.
+ */
+function findNewHandIn({ lineup }: { lineup: Lineup }, earlier: GeneratedFile | undefined): string | undefined {
+  for (const [stage, file] of Object.entries(lineup)) {
+    const copy = readCopy(file);
+    const earlierCopy = readCopy(earlier?.lineup[stage]);
+    if (!copy || isDeepStrictEqual(copy, earlierCopy)) continue;
+    const { origin } = copy;
+    return origin === earlierCopy?.origin ? t('compose-changed-hand-in', { origin }) : origin;
+  }
+  return undefined;
+}
+
+/** Returns the origin and the code of a stage's file, or undefined if the file is no copy of a hand-in. */
+function readCopy(file: string | undefined): { origin: string; code: Solution } | undefined {
+  if (file === undefined) return undefined;
+  const path = resolve(root, file);
+  const origin = findOrigin(path);
+  return origin ? { origin, code: readSolution(path) } : undefined;
 }
