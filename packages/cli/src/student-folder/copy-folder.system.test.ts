@@ -52,13 +52,19 @@ test.for([undefined, 'npm'] as const)('leaves out the modules that no original s
     Object.fromEntries(Object.entries(files).map(([name, text]) => [`exercises/03-election/${name}`, text]));
   const handouts = inStage({
     'election.ts': "export * from './mine.ts';",
-    'election.test.ts': "import './mine.ts';",
+    'election.test.ts': "import './given.ts';",
     'given.ts': "import './lib/given.js';",
     'lib/given.js': '',
     'more.test.ts': "import './election.ts';\nimport './given.ts';",
     'worksheet.md': '',
   });
-  const own = inStage({ 'mine.ts': '', 'lib/votes.mjs': '', 'mine.test.ts': "import './mine.ts';" });
+  const own = inStage({
+    'mine.ts': '',
+    'election.ts.bak': '',
+    'solved.cts': '',
+    'lib/votes.mjs': '',
+    'mine.test.ts': "import './mine.ts';",
+  });
   course.write({ ...emptyFiles(shared), ...handouts, ...own });
   if (origin === undefined) {
     course.git('init');
@@ -69,6 +75,9 @@ test.for([undefined, 'npm'] as const)('leaves out the modules that no original s
     ownModules: Object.keys(own).sort(),
     leftOut: [],
   });
+
+  course.write(inStage({ 'election.test.ts': "import './mine.ts';" }));
+  expect(() => copyCourse(course, origin)).toThrow(/election\.test\.ts imports exercises\/03-election\/mine\.ts/);
 });
 
 test('a course in a subfolder of a repository hands out its tracked files, and names that repository’s commit', () => {

@@ -2,7 +2,7 @@
 import { cpSync, lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { IsPublic } from '@weekend/workshop/files/public-files';
-import { isOwnModule } from './own-modules.ts';
+import { checkStageTest, isOwnModule } from './own-modules.ts';
 
 /** The mentor's guide, their own protocols such as Paxos, installed files, and the editor's settings with the path of their Node.js. */
 const neverCopied = /^exercises\/own$|^[.]vscode\/settings[.]json$|\/(mentor|node_modules|[.][^/]+)$/;
@@ -25,6 +25,7 @@ export class CourseCopy {
   /** Copies a file or a folder to the same path in the target. `isWanted` receives the paths below it. */
   add(top: string, isWanted = (path: string): boolean => !neverCopied.test(path)): void {
     const file = join(this.#root, top);
+    checkStageTest(this.#root, top);
     // Copies file by file, so that not even the name of a private folder reaches the students.
     if (lstatSync(file).isDirectory())
       for (const path of readdirSync(file)
