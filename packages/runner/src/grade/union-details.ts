@@ -4,7 +4,7 @@
  */
 import type { Diagnostic } from './diagnostics.ts';
 
-/** Returns the details that are about the student's mistake. `rest` is the line of the error, from its column. */
+/** Returns the details that are about the student's mistake. `rest` is the source, from the place of the error. */
 export function withoutUnionMember({ message, details }: Diagnostic, rest: string): readonly string[] {
   const lines = [message, ...details];
   const guess = details.findIndex((line, i) => isGuessedMember(lines[i] ?? '', line, rest));
@@ -26,8 +26,8 @@ function isGuessedMember(outer: string, detail: string, rest: string): boolean {
 
   const memberKind = kindOf(part.expected);
   if (memberKind !== undefined) return kind !== memberKind;
-  // If an object literal has a `kind` that no member has, the compiler reports that `kind` instead.
-  return kind.toLowerCase() !== part.expected.toLowerCase() && !rest.includes('{');
+  // If an object literal spells out a `kind` that no member has, the compiler reports that `kind` instead. A spread hides it.
+  return kind.toLowerCase() !== part.expected.toLowerCase() && !/^[^{\n]*\{[^{}]*\bkind\b/.test(rest);
 }
 
 const comparison =
@@ -38,7 +38,7 @@ function comparedTypes(line: string): { found: string; expected: string } | unde
   return found && expected ? { found, expected } : undefined;
 }
 
-const kindOf = (type: string): string | undefined => /^\{[^{]* kind: "([^"]*)";/.exec(type)?.[1];
+const kindOf = (type: string): string | undefined => /^\{[^{]* kind: ["']([^"']*)["'];/.exec(type)?.[1];
 
 /** Returns whether `detail` is about `null` or `undefined`, although the other members of the value's type do not fit either. */
 function blamesOnlyNull(outer: string, detail: string): boolean {

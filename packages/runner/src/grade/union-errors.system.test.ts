@@ -28,6 +28,12 @@ test('an error names a member of a union only if the value’s `kind` selects it
     "const bare = (world: World<Raft>, answer: Answer) => world.send('c1', answer);",
     "const put = (): Write => ({ kind: 'put', key: 'x' });",
     "const lead = (s: State, role: { kind: 'leader' }) => void (s.role = role);",
+    "const spread = (world: World<Raft>, answer: Answer, { id }: Request) => world.send('c1', { id, ...answer });",
+    'const copy = (request: Request): Write => ({ ...request });',
+    "const m = { kind: 'unknown' } as const; const constant = (world: World<Raft>) => world.send('c1', m);",
+    "const r = { kind: 'Reply' } as const; const reply = (world: World<Raft>) => world.send('c1', { ...r });",
+    "const p = { kind: 'put', key: 'x' } as const; const part = (): Write => ({ ...p });",
+    "type Won = { kind: 'victory'; term: number }; const won = (): Won | Request => ({\n  kind: 'victory',\n});",
     "const unnamed = (world: World<Raft>) => world.send('n2', { term: 1, voteGranted: true });",
   ];
   const compiled = await typeCheck(submission(appendToReference(code.join('\n'))), election.imports);
@@ -37,6 +43,12 @@ test('an error names a member of a union only if the value’s `kind` selects it
     expect.stringMatching(/^Argument of type 'Answer' .* type 'Message'\.$/),
     expect.stringContaining('value, flags'),
     expect.stringContaining('nextIndex, matchIndex'),
+    expect.stringMatching(/^Argument .* is not assignable to type 'Message'\.$/),
+    expect.stringMatching(/^Type .* is not assignable to type 'Write'\.$/),
+    expect.stringMatching(/^Argument .*'unknown'.* parameter of type 'Message'\.$/),
+    expect.stringContaining("'Reply': id, answer"),
+    expect.stringContaining('value, flags'),
+    expect.stringContaining("Property 'term' is missing"),
     expect.stringContaining("Property 'kind' is missing"),
   ]);
 });
