@@ -9,16 +9,17 @@ import { colorize, isPlain, wrapText } from '@weekend/system/terminal/text';
 import type { Stage } from '@weekend/workshop/stages';
 import { type Cases, type Step, splitAtCases, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
-import { joinParts, joinSections, type Section } from '../grade/sections.ts';
+import { joinSections, type Section } from '../grade/sections.ts';
 import { findOffers, markdownWithOffer } from './stub-offer.ts';
 
 /** Returns the heading, place and text of a step. The first step begins with the task's introduction. */
 export const stepLines = (stage: Stage, step: Step): string[] => [
   ...introductionLines(stage, step),
   ...ownStepLines(stage, step),
+  ...answersPointerLines(stage, step),
 ];
 
-/** Like `stepLines`, but without the introduction. */
+/** Like `stepLines`, but without the introduction and the pointer to the answers. */
 export const ownStepLines = (stage: Stage, step: Step): string[] => joinSections(stepTextSections(stage, step));
 
 /** Returns the heading and the text of a step. Each set of cases is one section with its premise. */
@@ -29,9 +30,17 @@ export const stepTextSections = (stage: Stage, step: Step): Section[] => [
   ),
 ];
 
-/** Returns the answers to each set of cases of a step. */
-export const caseAnswerLines = ({ answers }: Cases): string[] =>
-  joinParts(answers.map(({ title, markdown }) => [colorize('bold', title), ...markdownLines(markdown)]));
+/** Returns the answers to each set of cases of a step, as one text for each set. */
+export const caseAnswerTexts = ({ answers }: Cases): string[][] =>
+  answers.map(({ title, markdown }, i) => [
+    colorize('bold', answers.length > 1 ? `${title} (${i + 1}/${answers.length})` : title),
+    ...markdownLines(markdown),
+    ...(i + 1 < answers.length ? ['', ...wrapText(t('watch-more-answers'))] : []),
+  ]);
+
+/** Says where the answers to a step's cases are, for a text that has no line of keys. */
+export const answersPointerLines = (stage: Stage, step: Step): string[] =>
+  step.cases ? ['', ...wrapText(t('step-answers', { place: `${taskFile(stage)}:${step.line}` }), '  ')] : [];
 
 /** Offers the helpers and imports that the file needs for a step. */
 export const stubOfferLines = (stage: Stage, step: Step): string[] =>
