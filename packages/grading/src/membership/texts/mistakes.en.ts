@@ -117,7 +117,7 @@ export const mistakes = {
     found: `${voters.includes('n1') ? '' : 'The leader n1 is not a voter. '}The voters store the log up to these entries: ${list(voters.map((name) => `${stored[name] ?? (name === 'n1' ? length : 0)} on ${name}`))}. \`majorityIndex\` returned ${found ?? 'nothing'}.`,
     expected: `\`majorityIndex\` returns ${expected}. This is the last entry that ${voters.length === 1 ? 'the only voter stores' : `at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters store`}.`,
     suspect: 'majorityIndex',
-    hint: 'Print the index that your code uses for each node. Are they exactly those of these voters? How many voters must store an index, and do you return the highest such index unchanged?',
+    hint: 'Print the index that your code uses for each node. Does it use the indexes of exactly these voters? How many voters must store an index, and do you return the highest such index unchanged?',
   }),
   'steps-down-too-early': ({ node }: Values<'node'>) => ({
     found: `The leader ${node} appended a configuration that removes ${node}. Then ${node} stepped down before a majority of the remaining voters stored this entry.`,

@@ -90,7 +90,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-majority': ({ voters, stored, found, expected, length }) => ({
     found: `${voters.includes('n1') ? '' : 'リーダーの n1 は投票者ではありません。'}投票者が保存しているエントリの数は、${list(voters.map((name) => `${name} が ${stored[name] ?? (name === 'n1' ? length : 0)} 個`))}です。\`majorityIndex\` の戻り値は ${found ?? 'なし'} でした。`,
     expected: `${expected} を返します。投票者 ${voters.length} 台の過半数は ${Math.floor(voters.length / 2) + 1} 台で、それだけの投票者が保存している最後のエントリだからです。`,
-    hint: '各ノードについて、コードが使うインデックスを表示してください。これらの投票者のものと、過不足なく一致しますか。何台の投票者が保存していることを求め、それを満たす最大のインデックスをそのまま返していますか。',
+    hint: '各ノードについて、コードが使うインデックスを表示してください。コードは、これらの投票者のインデックスを過不足なく使っていますか。何台の投票者が保存していることを求め、それを満たす最大のインデックスをそのまま返していますか。',
   }),
   'steps-down-too-early': ({ node }) => ({
     found: `リーダーの ${node} は、自分を削除するエントリを追加し、それがコミットされる前に退任しました。`,
