@@ -48,7 +48,7 @@ async function grade(options: Partial<ClassGradeOptions> = {}): Promise<string> 
 
 async function expectSameMarks(options?: Partial<ClassGradeOptions>): Promise<void> {
   csvOfOneMachine ??= await grade({ docker: false, swarm: false, out: temporaryFolder() });
-  expect(csvOfOneMachine).toMatch(/ada,[1-9]\d?,100.*ben,0,100/s);
+  expect(csvOfOneMachine).toMatch(/ada,10,18,.*ben,0,18,/s);
   expect(await grade(options)).toBe(csvOfOneMachine);
   expect([...swarm.services, ...swarm.configs]).toEqual([]);
 }
@@ -108,7 +108,7 @@ test.for<[string, Partial<MockMachine>]>([
 
 test('a job that loses three machines stays blank, and the next run repeats it', async () => {
   swarm.machines = [...threeWorkers({ runTask: losePower }), mockMachine('manager')];
-  expect(await grade({ jobs: 1 })).toMatch(/ada,,100.*failed on 3 machines.*ben,0,100/s);
+  expect(await grade({ jobs: 1 })).toMatch(/ada,,18,.*failed on 3 machines.*ben,0,18,/s);
   await expectSameMarks();
 });
 
@@ -117,7 +117,7 @@ test.for([
   { code: 137, placements: 'aabb' },
 ])('a task that always exits with $code leaves a blank, and does not stop the run', async ({ code, placements }) => {
   swarm.machines = threeWorkers(endingAs('failed', `task: non-zero exit (${code})`)).slice(0, 2);
-  expect(await grade()).toMatch(/ada,,100.*non-zero exit.*ben,,100/s);
+  expect(await grade()).toMatch(/ada,,18,.*non-zero exit.*ben,,18,/s);
   expect(swarm.placements.sort().join('')).toBe(placements);
 });
 
