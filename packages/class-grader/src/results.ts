@@ -49,9 +49,13 @@ export class Results {
 
   /** Returns the stored result if the submission and the seed are the same. */
   findOfAnyGrader({ student, stage, hash, seed }: Omit<Result, 'grade'>): Result | undefined {
-    // If the file is missing or damaged, the stage is graded again.
-    const result = tryReadJson(this.#file(student, stage)) as Result | undefined;
+    const result = this.read(student, stage);
     return result?.hash === hash && result.seed === seed ? result : undefined;
+  }
+
+  /** Returns `undefined` if the file is missing or damaged. The stage is then graded again. */
+  read(student: string, stage: string): Result | undefined {
+    return tryReadJson(this.#file(student, stage)) as Result | undefined;
   }
 
   save(result: Result): void {

@@ -130,7 +130,39 @@ test.for(['mark: 50', 'stage: 3, points: 50', 'days-late: 0'])(
     ]);
 
     appendFileSync(course, complete(counted, 20));
-    expect([(await run()).grade, (await run()).grade]).toEqual(['20', '20']);
+    for (const later of [await run(), await run()])
+      expect([later.grade, later.report.students[0]?.mark?.overrides?.length]).toEqual(['20', 1]);
+  },
+);
+
+test.for([
+  { before: 1, after: 1, isCourseOmitted: false, grade: '50' },
+  { before: 1, after: 1, isCourseOmitted: true, grade: '50' },
+  { before: 1, after: 2, isCourseOmitted: false, grade: '' },
+  { before: 1, after: 2, isCourseOmitted: true, grade: '' },
+  { before: undefined, after: 2, isCourseOmitted: false, grade: '' },
+])(
+  'an override of 0.23.0 belongs to the files that it graded: %j',
+  async ({ before, after, isCourseOmitted, grade }) => {
+    const { write, run, result } = createSmallClass();
+    write('class/ben/election.ts', solution(1));
+    if (before) write('class/ada/election.ts', solution(before));
+    const course = write(
+      'course.yaml',
+      'stages: 3\noverrides:\n  - { student: ada, stage: 3, points: 50, reason: oral }\n',
+    );
+    const { report } = await run({ course, roster: write('roster.csv', list()) });
+    // That release had neither fingerprints nor bindings.
+    const students = report.students.map(({ fingerprint: _, ...row }) => row);
+    write('class-graded/class.json', JSON.stringify({ ...report, students }));
+    const { overrideBindings: _, ...settings } = JSON.parse(readFileSync(result('settings.json'), 'utf8'));
+    write('class-graded/settings.json', JSON.stringify(settings));
+
+    write('class/ada/election.ts', solution(after));
+    if (isCourseOmitted) await run({ course: undefined });
+    for (const later of [await run({ course }), await run()]) expect(later.grade).toBe(grade);
+    appendFileSync(course, '  - { student: ada, stage: 3, points: 60, reason: appeal }');
+    expect((await run()).grade).toBe('60');
   },
 );
 

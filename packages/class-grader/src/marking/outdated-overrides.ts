@@ -8,16 +8,23 @@ export type OverrideBindings = Readonly<Record<string, string>>;
 
 type ListOverrides = (student: string) => readonly Override[];
 
-/** Binds each new override without `for` to the student's present hand-in. */
+/** Stands for a hand-in that was replaced before it got a fingerprint. */
+const replacedHandIn = 'replaced';
+
+/** Binds each new override without `for` to the student's present hand-in. `replaced`: the targets that were decided for other files. */
 export function bindOverrides(
   rows: readonly StudentRow[],
   listOverrides: ListOverrides,
+  replaced: ReadonlyMap<StudentRow, readonly string[]>,
   earlier: OverrideBindings = {},
 ): OverrideBindings {
   const present = rows.flatMap((row) =>
     listEffective(listOverrides(row.student))
       .filter(({ fingerprint }) => fingerprint === undefined)
-      .map((override) => [keyOf(override), row.fingerprint]),
+      .map((override) => [
+        keyOf(override),
+        replaced.get(row)?.includes(targetOf(override)) ? replacedHandIn : row.fingerprint,
+      ]),
   );
   return { ...Object.fromEntries(present), ...earlier };
 }
