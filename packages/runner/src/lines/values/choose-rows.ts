@@ -24,6 +24,8 @@ export function chooseRows(call: RecordedCall, lines: readonly CodeLine[], failu
   const isOverruled = (step: Step): boolean =>
     all.slice(all.indexOf(step)).some(({ decision, scope }) => decision === 'decided' && isInside(scope, step.scope));
   const isWanted = (step: Step): boolean => {
+    // A follower's last decision is always about its `commitIndex`, also if its mistake is in the log or in the reply.
+    if (call.name === 'onAppendEntries' && !/commit/i.test(failure) && isAboutCommit(step)) return false;
     // A guard that passed can still be the deciding one: the test for a majority, or that of the field that the failure names.
     if (step.decision === 'passed' || step.decision === 'routine')
       return isLastDecision(step) || (isTopic(step) && !isOverruled(step));
@@ -54,6 +56,8 @@ export function chooseRows(call: RecordedCall, lines: readonly CodeLine[], failu
   }
   return rows.filter((row) => !isRepeatedIn(row, rows));
 }
+
+const isAboutCommit = ({ observations }: Step): boolean => observations.some(({ site }) => /commit/i.test(site.label));
 
 /** Returns whether the row has only one variable, which another row compares: `match = 0` beside `match + 1 = 1`. */
 function isRepeatedIn(row: ValueRow, rows: readonly ValueRow[]): boolean {

@@ -47,6 +47,7 @@ export function readSteps(log: readonly Observation[], ran: Readonly<Record<stri
     (group) =>
       toStep(
         group.filter((each) => !idle.has(each)),
+        tested,
         isComputed,
       ) ?? [],
   );
@@ -83,7 +84,11 @@ function findIdleClauses(group: readonly Observation[]): Observation[] {
   });
 }
 
-function toStep(observations: Observation[], isComputed: (input: Observation) => boolean): Step | undefined {
+function toStep(
+  observations: Observation[],
+  tested: ReadonlySet<string>,
+  isComputed: (input: Observation) => boolean,
+): Step | undefined {
   const [first] = observations;
   if (!first) return undefined;
   const test = observations.find(({ site }) => site.role === 'condition');
@@ -102,6 +107,9 @@ function toStep(observations: Observation[], isComputed: (input: Observation) =>
     return !isShownByLines || (use === 'guard' && isTrue);
   });
   const results = observations.filter(({ site, value }) => {
+    // `free = true` needs the values that it comes from, because the lines show how its test ended.
+    const isFlag = site.role === 'variable' && tested.has(site.label) && typeof value === 'boolean';
+    if (isFlag) return inputs.length > 0;
     if (site.role !== 'returns') return /^(variable|result|field|assigns)$/.test(site.role);
     return value !== undefined && (inputs.length > 0 || site.isComputed);
   });

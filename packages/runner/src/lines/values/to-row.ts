@@ -1,6 +1,6 @@
 /** Turns the last run of a statement into its row. In a loop, the row also has the first run. */
 import type { Repetition, ValuePart, ValueRow } from '@weekend/grading/code-lines';
-import type { Step } from './read-steps.ts';
+import { functionOf, type Step } from './read-steps.ts';
 import type { Scope } from './record-values.ts';
 
 /** `all`: the steps of the whole call. Returns undefined if the statement has nothing to show. */
@@ -50,6 +50,14 @@ function withoutArguments(step: Step): Step {
 /** A helper's arguments are news if they can be swapped, or lead to a result, and the caller has them under other names. */
 function showsArguments(step: Step, all: readonly Step[]): boolean {
   if (step.scope.parent || step.inputs.length + step.results.length < 2) return false;
+  // The events already show the arguments of a helper that only sends them.
+  const own = all.filter(({ scope }) => functionOf(scope) === step.scope).flatMap(({ observations }) => observations);
+  if (
+    own.every(
+      ({ site, value }) => /^(function|parameter)$/.test(site.role) || (site.role === 'returns' && value === undefined),
+    )
+  )
+    return false;
   const callers = all.slice(0, all.indexOf(step)).filter(({ scope }) => scope.site !== step.scope.site);
   const known = callers.flatMap(({ inputs, results }) => [...inputs, ...results].map(({ text }) => text));
   return step.inputs.some(({ text }) => !known.includes(text));

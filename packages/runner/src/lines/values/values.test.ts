@@ -48,6 +48,16 @@ test.each([
     'function f(votes = [1, 2]) { | if (votes.length < 4 / 2) return; | }',
     ['2 votes.length = 2, 4 / 2 = 2 → false'],
   ],
+  [
+    'a tested flag only with the values that it comes from',
+    'function f(s = { vote: null, n: 1 }) { | const free = s.vote === null; | const big = s.n > 0; | if (!free) return; | if (!big) return; }',
+    ['3 s.n = 1 → big = true'],
+  ],
+  [
+    'no arguments of a helper that only sends them',
+    'function f(w = { send() {} }) { | const reply = (ok, index) => | w.send("n2", { ok, index }); | reply(true, 3); }',
+    [],
+  ],
   ['a list after its sort', 'function f(all = [3, 12]) { | all.sort(); | all.length = 0; }', ['2 all = [12, 3]']],
   [
     'a list before and after its filter',
