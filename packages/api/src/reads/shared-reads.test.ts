@@ -76,8 +76,7 @@ test('a short list skips the queue, unless the node may be behind the leader', (
   const { reads, state, store } = startNode();
   const list = (prefix: string): Read => ({ kind: 'list', prefix, mode: 'default' });
   const names = { ...list(''), separator: '' };
-  const findSmall = () =>
-    [get('small'), get('medium'), list('none'), names, list('m')].map((read) => reads.isSmall(read));
+  const findSmall = () => [get('small'), get('medium'), list('m'), names, list('l')].map((read) => reads.isSmall(read));
   const onlyTheValue = [true, false, false, false, false];
   expect(findSmall()).toEqual(onlyTheValue);
   state.role = { kind: 'follower', leader: 'n2' };

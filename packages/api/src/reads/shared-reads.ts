@@ -5,7 +5,7 @@
 import { type LockResult, type ReadResult, RequestFailed, type RetryingClient } from '@weekend/client/gateway';
 import { findDifference } from '@weekend/protocol';
 import { isLockRead, type LockOperation, leaderOf, type Read, type State } from '@weekend/raft';
-import { largeSize, maxBytesInProgress, smallSize } from '../limits.ts';
+import { largeSize, maxBytesInProgress, shortListSize, smallSize } from '../limits.ts';
 import { sizeOfLockOperation, sizeOfRead } from './read-size.ts';
 import { WorkQueue } from './work-queue.ts';
 
@@ -34,7 +34,8 @@ export class SharedReads {
 
   /** Returns whether the read is so cheap that it needs no queue. */
   isSmall(read: Read): boolean {
-    return (read.kind === 'get' || this.#isUpToDate()) && sizeOfRead(this.state, read, smallSize) < smallSize;
+    if (read.kind === 'get') return sizeOfRead(this.state, read) < smallSize;
+    return this.#isUpToDate() && sizeOfRead(this.state, read, shortListSize) < shortListSize;
   }
 
   async read(given: Read): Promise<ReadResult> {
