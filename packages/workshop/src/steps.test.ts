@@ -129,13 +129,13 @@ test('removes only the parts that need a terminal', () => {
   expect(withoutTerminal(`A\n\n${part}\nB\n\n${part}`)).toBe('A\n\nB');
 });
 
-test('the answers to any sets of cases leave the text of their step, and change nothing else', () => {
+test('the answers to any sets of cases leave the text of their step, and change nothing else', async () => {
   const answers = fc.array(fc.stringMatching(/^- [A-Z][\w$*` ]*\.$/), { minLength: 1, maxLength: 3 });
   const sets = fc.array(
     answers.map((lines) => lines.join('\n')),
     { minLength: 1, maxLength: 3 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(sets, (lists) => {
       const text = lists
         .map(
