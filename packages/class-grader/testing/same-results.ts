@@ -6,7 +6,7 @@ import { defaultRandomOptions } from '@weekend/grading';
 import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import type { Grade } from '@weekend/workshop/grade';
 import { entriesOfFolder } from '@weekend/workshop/hand-in/folder';
-import { takeSnapshot } from '@weekend/workshop/hand-in/snapshot';
+import { copyStage } from '@weekend/workshop/hand-in/graded-copy';
 import { findStageFiles, type StageFiles } from '@weekend/workshop/hand-in/stage-files';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { maxReportedTurns } from '../src/grade-class.ts';
@@ -34,7 +34,7 @@ export async function gradeTwice(
     const job = {
       stage,
       milestone,
-      file: takeSnapshot(stage, found as StageFiles, folder).file,
+      file: copyStage(stage, found as StageFiles, folder).file,
       randomOptions: { ...randomOptions, maxReportTurns: maxReportedTurns },
     };
     return { atHome: resultsOf(atHome), inClass: resultsOf(await gradeInProcesses(job, new AbortController().signal)) };

@@ -4,13 +4,13 @@ import { createReport, currentMilestone } from '@weekend/progress-board/commands
 import { nextStep } from '@weekend/workbench/grades/next-step';
 import type { StageCard } from '@weekend/workbench/server';
 import { hasLoadError } from '@weekend/workshop/grade';
-import { goalOf, isEnding, stageToOpen } from '@weekend/workshop/learner/next-step';
 import type { Course } from '@weekend/workshop/marks/course';
 import { describeSaved } from '@weekend/workshop/progress/in-task';
 import { stepOf } from '@weekend/workshop/steps';
+import { goalOf, isEnding, stageToOpen } from '@weekend/workshop/student/next-step';
 import { readTask } from '@weekend/workshop/task';
-import { viewLearner } from '@weekend/workshop/workspace/learner-store';
 import { nextStepOf, readStageStatuses } from '@weekend/workshop/workspace/stage-progress';
+import { viewStudent } from '@weekend/workshop/workspace/student-store';
 import { expect } from 'vitest';
 import { formatGrade } from '../src/grade/report.ts';
 import type { RecordedStudent } from './recorded-student.ts';
@@ -21,8 +21,8 @@ export function expectSameStep(student: RecordedStudent, course: Course | undefi
   const { at } = student;
   const all = readStageStatuses(at);
   const status = nextStepOf(all, { course });
-  const saved = currentMilestone({ membership, number: 0 }, viewLearner(at), status, 1, all);
-  const { on } = createReport(saved, all, 1, viewLearner(at));
+  const saved = currentMilestone({ membership, number: 0 }, viewStudent(at), status, 1, all);
+  const { on } = createReport(saved, all, 1, viewStudent(at));
   const place = isEnding(status) && !status.failing ? status.kind : goalOf(status)?.milestone;
   expect([on?.stage, on?.milestone], 'board').toEqual([stageToOpen(status)?.name, place]);
   if (status.kind !== 'milestone') return;
@@ -37,7 +37,7 @@ export function expectSameStep(student: RecordedStudent, course: Course | undefi
   const progress = { before: milestone, next: nextStepOf(all, { course, graded: stage }) };
   const screen = formatGrade(grade, stage, at.studentFile(stage), false, progress);
   // While an earlier step is broken, the heading belongs to the failure below it.
-  const { position, failed } = describeSaved(stage, viewLearner(at).gradeOf(stage));
+  const { position, failed } = describeSaved(stage, viewStudent(at).gradeOf(stage));
   const named = position?.brokenStep && failed ? failed.id : milestone;
   expect(screen, 'grade').toContain(stepOf(readTask(stage), named)?.heading.slice(0, 20));
 }

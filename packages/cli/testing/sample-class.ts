@@ -2,7 +2,7 @@
 
 import { join, type Report, sendReport } from '@weekend/progress-board/member';
 import type { Board, Curriculum } from '@weekend/progress-board/server';
-import type { Membership } from '@weekend/workshop/workspace/membership';
+import type { BoardLogin } from '@weekend/workshop/workspace/board-login';
 
 /** The students of one step: the number of the stage and of the step, how many they are, and how many of them are stuck. */
 export type Crowd = readonly [stage: string, step: number, count: number, stuck?: number];
@@ -33,8 +33,8 @@ export async function fillBoard(
   { port, code }: Board,
   curriculum: Curriculum,
   crowds: readonly Crowd[],
-): Promise<Membership[]> {
-  const members: Membership[] = [];
+): Promise<BoardLogin[]> {
+  const members: BoardLogin[] = [];
   for (const [stage, step, count, stuck = 0] of crowds) {
     for (let i = 0; i < count; i++) {
       const n = members.length;

@@ -5,7 +5,7 @@
  */
 
 import { createHmac, createPublicKey, generateKeyPairSync, sign, timingSafeEqual, verify } from 'node:crypto';
-import type { Keys } from '@weekend/workshop/workspace/membership';
+import type { Keys } from '@weekend/workshop/workspace/board-login';
 
 /** The length of the board's code. 39 bits are enough, because guesses are limited by the rate limit. */
 export const codeLength = 8;

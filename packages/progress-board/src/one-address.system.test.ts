@@ -4,7 +4,7 @@
 import { once } from 'node:events';
 import { request } from 'node:http';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
-import type { Membership } from '@weekend/workshop/workspace/membership';
+import type { BoardLogin } from '@weekend/workshop/workspace/board-login';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createJoinProof, newKeys } from './identity.ts';
 import { type BoardError, join, sendReport } from './member.ts';
@@ -26,7 +26,7 @@ async function openRoom(): Promise<{ url: string; code: string }> {
 
 test('400 students join in one instant, and then each reports every 10 s', async () => {
   const { url, code } = await openRoom();
-  const members: Membership[] = [];
+  const members: BoardLogin[] = [];
   while (members.length < 400) members.push(await join(url, code, 'Aki'));
   for (let number = 1; number <= 5; number++) {
     for (const member of members)

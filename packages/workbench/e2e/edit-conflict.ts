@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect } from 'vitest';
-import { type } from './site/learner.ts';
+import { type } from './site/student.ts';
 import { axeFinds, overflowingWidths, type Visit } from './visit.ts';
 import type { Whole } from './whole-repository.ts';
 

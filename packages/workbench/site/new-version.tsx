@@ -12,7 +12,7 @@ export function watchVersions(registration: ServiceWorkerRegistration): void {
   watchWorker(registration.waiting);
   watchWorker(registration.installing);
   registration.addEventListener('updatefound', () => watchWorker(registration.installing));
-  // The browser looks for a new version when a page loads, but a learner keeps one page open for hours. Offline, the check fails.
+  // The browser looks for a new version when a page loads, but a student keeps one page open for hours. Offline, the check fails.
   for (const name of ['focus', 'hashchange']) addEventListener(name, () => registration.update().catch(() => {}));
 }
 

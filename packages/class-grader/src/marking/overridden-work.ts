@@ -38,7 +38,7 @@ export function findReplacedWork(
       .find(({ student }) => student === row.student)
       ?.stages.some((each) => {
         const before = hashes[each.stage.name];
-        return before !== undefined && before !== (each.kind === 'copied' ? each.snapshot.hash : '');
+        return before !== undefined && before !== (each.kind === 'copied' ? each.copied.hash : '');
       }),
   );
   return new Map(replaced.map(([row, { targets }]) => [row, targets]));

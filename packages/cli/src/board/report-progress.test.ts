@@ -3,7 +3,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { join } from 'node:path';
 import { reportProgress } from '@weekend/progress-board/commands/report-progress';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
-import { endMembership, readMembership, saveMembership } from '@weekend/workshop/workspace/membership';
+import { endBoardLogin, readBoardLogin, saveBoardLogin } from '@weekend/workshop/workspace/board-login';
 import { afterEach, expect, test, vi } from 'vitest';
 import { BoardReporter } from './board-reporter.ts';
 
@@ -15,7 +15,7 @@ afterEach(() => {
 function joinBoard(): string {
   const file = join(temporaryFolder(), 'membership.json');
   const privateKey = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
-  saveMembership(
+  saveBoardLogin(
     { membership: { url: 'http://board.invalid', name: 'Aki', keys: { publicKey: '', privateKey } }, number: 0 },
     file,
   );
@@ -40,11 +40,11 @@ test('a command that keeps running warns, and sends the report again until the b
 test('a student who leaves during a report is not joined again', async () => {
   const file = joinBoard();
   vi.stubGlobal('fetch', async () => {
-    endMembership(file);
+    endBoardLogin(file);
     throw new Error('lost');
   });
   await reportProgress(undefined, file);
-  expect(readMembership(file)).toBeUndefined();
+  expect(readBoardLogin(file)).toBeUndefined();
 });
 
 test('a student whom the board does not know is told to join again', async () => {

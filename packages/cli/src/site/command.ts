@@ -8,7 +8,7 @@ import { root } from '@weekend/system/paths';
 import { print } from '@weekend/system/terminal/output';
 import { findPublicFiles, requirePublic } from '@weekend/workshop/files/public-files';
 import { formatCourse, loadCourse } from '@weekend/workshop/marks/course';
-import { viewNewLearner } from '@weekend/workshop/workspace/learner-store';
+import { viewNewStudent } from '@weekend/workshop/workspace/student-store';
 import { checkStubs } from '../check-stubs.ts';
 import { createWorkbenchBackend, listCards } from '../workbench/workbench-backend.ts';
 
@@ -21,7 +21,7 @@ export async function site(path: string): Promise<ExitCode> {
   const course = await loadCourse();
   checkStubs();
   requirePublic(listRequiredFiles(['docs/book/*/*.md', 'solutions/*/mutants/**/*.ts']), findPublicFiles(root));
-  await writeSite(folder, { ...createWorkbenchBackend(course), stages: () => listCards(viewNewLearner(), course) });
+  await writeSite(folder, { ...createWorkbenchBackend(course), stages: () => listCards(viewNewStudent(), course) });
   print(formatCourse(course));
   print(t('readers-of-site'));
   print(t('site-written', { folder }));

@@ -1,5 +1,5 @@
 /** Tests that a text without a line of keys says where the answers to a step's cases are. */
-import { findNextStep } from '@weekend/workshop/learner/next-step';
+import { findNextStep } from '@weekend/workshop/student/next-step';
 import { readTask } from '@weekend/workshop/task';
 import { election } from '@weekend/workshop/testing/submissions';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';

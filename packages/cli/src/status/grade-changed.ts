@@ -5,10 +5,10 @@ import { UserError } from '@weekend/system/errors';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
 import type { Stage } from '@weekend/workshop/stages';
 import { finishPostponedEnding } from '@weekend/workshop/workspace/finish-ending';
-import { setAsideDamagedProgress } from '@weekend/workshop/workspace/learner-store';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { describeReturn } from '@weekend/workshop/workspace/skip-note';
 import { findUngraded } from '@weekend/workshop/workspace/stage-progress';
+import { setAsideDamagedProgress } from '@weekend/workshop/workspace/student-store';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { formatGradeError } from '../grade/format-grade-error.ts';
 

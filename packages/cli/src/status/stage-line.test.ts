@@ -1,8 +1,8 @@
 /** Tests when a stage's line has a tick. */
 
-import { keepResult } from '@weekend/workshop/learner/standing';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { defaultCourse } from '@weekend/workshop/marks/counted';
+import { keepResult } from '@weekend/workshop/student/standing';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
 import { expect, test } from 'vitest';

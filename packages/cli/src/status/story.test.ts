@@ -1,9 +1,9 @@
 /** Tests that the start screen leads from the first weekend through each ending to Vault. */
 
 import { stripVTControlCharacters } from 'node:util';
-import { findNextStep } from '@weekend/workshop/learner/next-step';
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { mainPathStages, type Stage, storyStages } from '@weekend/workshop/stages';
+import { findNextStep } from '@weekend/workshop/student/next-step';
 import { createTestWorkspace } from '@weekend/workshop/testing/test-workspace';
 import { readStageStatuses, type StageStatus } from '@weekend/workshop/workspace/stage-progress';
 import { expect, test } from 'vitest';

@@ -1,7 +1,7 @@
 /** Compares the two rules for a started stage, and for its modules. The site has its own, because the terminal's rules need a parser. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createBrowserStore } from '@weekend/workbench/site/learner-store';
+import { createBrowserStore } from '@weekend/workbench/site/student-store';
 import { checkpointFile, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { readStepOutlines } from '@weekend/workshop/task';
 import { submission } from '@weekend/workshop/testing/submissions';

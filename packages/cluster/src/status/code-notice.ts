@@ -1,9 +1,9 @@
-/** The one notice about the student's files in a cluster. The learner's record chooses the stages, never a symptom. */
+/** The one notice about the student's files in a cluster. The student's record chooses the stages, never a symptom. */
 import { t } from '@weekend/messages/t';
-import { listFilesToGrade } from '@weekend/workshop/learner/endings';
-import type { LearnerView } from '@weekend/workshop/learner/view';
 import { stages } from '@weekend/workshop/stages';
-import { viewLearner } from '@weekend/workshop/workspace/learner-store';
+import { listFilesToGrade } from '@weekend/workshop/student/endings';
+import type { StudentView } from '@weekend/workshop/student/view';
+import { viewStudent } from '@weekend/workshop/workspace/student-store';
 import { clusterCommand } from '../cluster-command.ts';
 import type { RunningCluster } from '../running-cluster.ts';
 import { formatGradeCommand, listOwnStages, type OwnStage } from './grade-advice.ts';
@@ -31,11 +31,11 @@ export const describeCodeNotice = async (cluster: RunningCluster, problems: Prob
 export async function describeUntestedCode(
   cluster: RunningCluster,
   problems: Problems,
-  learner: Pick<LearnerView, 'checkOf' | 'gradeOf'> = viewLearner(),
+  student: Pick<StudentView, 'checkOf' | 'gradeOf'> = viewStudent(),
 ): Promise<string | undefined> {
-  const own = listOwnStages(cluster.config.lineup, learner);
+  const own = listOwnStages(cluster.config.lineup, student);
   // Compose often runs on a server, where no grade was ever recorded.
-  if (own.length === 0 || (cluster.config.isCompose && !stages.some(learner.gradeOf))) return undefined;
+  if (own.length === 0 || (cluster.config.isCompose && !stages.some(student.gradeOf))) return undefined;
   const untested = listFilesToGrade(own, { kind: 'passed' });
   // The record never has a grade for a file from `--lineup STAGE=PATH`.
   const chosen = problems.length > 0 ? untested.filter(({ isExercise }) => !isExercise) : [];

@@ -6,8 +6,13 @@ import { promisify } from 'node:util';
 import { writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
-import { progressFile } from '@weekend/workshop/workspace/learner-store';
-import { identifyFolder, isCopied, readMembership, type SavedMembership } from '@weekend/workshop/workspace/membership';
+import {
+  identifyFolder,
+  isCopied,
+  readBoardLogin,
+  type SavedBoardLogin,
+} from '@weekend/workshop/workspace/board-login';
+import { progressFile } from '@weekend/workshop/workspace/student-store';
 import { expect, onTestFinished, test } from 'vitest';
 import { openBoard } from '../server.ts';
 import { curriculum } from './curriculum.ts';
@@ -26,7 +31,7 @@ test('a student who joins in the middle of a later stage is reported in that sta
   const args = ['packages/cli/bin/weekend.js', 'join', `127.0.0.1:${board.port}/${board.code}`, '--name', 'Ada'];
   const { stderr } = await promisify(execFile)(process.execPath, args, { cwd: folder });
   expect(stderr).not.toContain('not updated');
-  expect(readMembership(join(folder, '.weekend/membership.json'))?.on?.stage).toBe('kv-store');
+  expect(readBoardLogin(join(folder, '.weekend/membership.json'))?.on?.stage).toBe('kv-store');
 });
 
 test('catch-up and undo send a report, unless they change nothing', async () => {
@@ -56,7 +61,7 @@ test('a student keeps one row, and a copy of their folder gets another', async (
   const file = join(folder, '.weekend/membership.json');
   await joinAs(folder, 'Aik');
   await run(folder, 'leave');
-  expect(readMembership(file)).toBeUndefined();
+  expect(readBoardLogin(file)).toBeUndefined();
   expect(await joinAs(folder, 'Aki')).toEqual(['Aki']);
 
   cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
@@ -67,14 +72,14 @@ test('a student keeps one row, and a copy of their folder gets another', async (
   expect(await joinAs(copy, 'Ben')).toEqual(['Aki', 'Ben']);
 
   // A file of 0.6.0 has no `folderId`.
-  writeFileSync(file, JSON.stringify({ ...readMembership(file), folderId: undefined }));
+  writeFileSync(file, JSON.stringify({ ...readBoardLogin(file), folderId: undefined }));
   expect(await joinAs(folder, 'aki')).toEqual(['aki', 'Ben']);
 
   // A student who moves their folder to another disk joins again.
   cpSync(join(folder, '.weekend'), join(copy, '.weekend'), { recursive: true });
   expect(await joinAs(copy, 'Aki')).toEqual(['Aki', 'Ben']);
-  const { folderId, folderPlace } = readMembership(join(copy, '.weekend/membership.json')) ?? {};
-  expect([folderId === readMembership(file)?.folderId, folderPlace?.endsWith(basename(copy))]).toEqual([false, true]);
+  const { folderId, folderPlace } = readBoardLogin(join(copy, '.weekend/membership.json')) ?? {};
+  expect([folderId === readBoardLogin(file)?.folderId, folderPlace?.endsWith(basename(copy))]).toEqual([false, true]);
 });
 
 test.each([
@@ -83,5 +88,5 @@ test.each([
   ['with a file of 0.6.0', { folderId: undefined, folderPlace: undefined }, false],
   ['with another id and place', { folderId: 'other', folderPlace: 'other' }, true],
 ])('whether the folder counts as a copy %s', (_, stored, expected) => {
-  expect(isCopied({ ...identifyFolder(), ...stored } as SavedMembership)).toBe(expected);
+  expect(isCopied({ ...identifyFolder(), ...stored } as SavedBoardLogin)).toBe(expected);
 });

@@ -7,13 +7,13 @@ import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { print } from '@weekend/system/terminal/output';
 import { wrapText } from '@weekend/system/terminal/text';
 import {
-  endMembership,
+  endBoardLogin,
   identifyFolder,
-  readFormerMembership,
-  readMembership,
-  type SavedMembership,
-  saveMembership,
-} from '@weekend/workshop/workspace/membership';
+  readBoardLogin,
+  readFormerBoardLogin,
+  type SavedBoardLogin,
+  saveBoardLogin,
+} from '@weekend/workshop/workspace/board-login';
 import { BoardError, join, maxNameLength, parseInvitation, parseName } from '../member.ts';
 import { translateBoardError } from './board-errors.ts';
 import { reportProgress } from './report-progress.ts';
@@ -22,10 +22,10 @@ export async function joinBoard(text: string, { name }: { name: string }): Promi
   const invitation = parseInvitation(text);
   if (!invitation) throw new UserError(t('join-no-invitation', { text }));
   const { url, code } = invitation;
-  const before = findOwnMembership(name);
+  const before = findOwnBoardLogin(name);
   try {
     const membership = await join(url, code, name, before?.membership.keys);
-    saveMembership({ number: 0, ...before, ...identifyFolder(), membership, saidThatItIsSilent: false });
+    saveBoardLogin({ number: 0, ...before, ...identifyFolder(), membership, saidThatItIsSilent: false });
   } catch (error) {
     if (!(error instanceof BoardError)) throw error;
     const { host } = new URL(url);
@@ -39,8 +39,8 @@ export async function joinBoard(text: string, { name }: { name: string }): Promi
 }
 
 export function leaveBoard(): ExitCode {
-  const wasMember = readMembership() !== undefined;
-  endMembership();
+  const wasMember = readBoardLogin() !== undefined;
+  endBoardLogin();
   print(t(wasMember ? 'board-left' : 'board-none'));
   return exitCodes.passed;
 }
@@ -49,9 +49,9 @@ export function leaveBoard(): ExitCode {
  * Returns the present or former membership if it belongs to the student who joins as `name`. In a copy of a classmate's
  * folder, the file has the classmate's name and keys.
  */
-function findOwnMembership(name: string): SavedMembership | undefined {
-  const isOwn = (saved: SavedMembership | undefined): boolean =>
+function findOwnBoardLogin(name: string): SavedBoardLogin | undefined {
+  const isOwn = (saved: SavedBoardLogin | undefined): boolean =>
     saved?.folderId === identifyFolder().folderId ||
     saved?.membership?.name?.toLowerCase() === parseName(name)?.toLowerCase();
-  return [readMembership(), readFormerMembership()].filter(Boolean).find(isOwn);
+  return [readBoardLogin(), readFormerBoardLogin()].filter(Boolean).find(isOwn);
 }

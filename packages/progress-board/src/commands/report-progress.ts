@@ -2,11 +2,11 @@
 
 import { t } from '@weekend/messages/t';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
-import { findNextStep } from '@weekend/workshop/learner/next-step';
 import type { Stage } from '@weekend/workshop/stages';
-import { viewLearner } from '@weekend/workshop/workspace/learner-store';
-import { readMembership, saveMembership, warnIfCopied } from '@weekend/workshop/workspace/membership';
+import { findNextStep } from '@weekend/workshop/student/next-step';
+import { readBoardLogin, saveBoardLogin, warnIfCopied } from '@weekend/workshop/workspace/board-login';
 import { applyCourse, readStageStatuses, tryLoadCourse } from '@weekend/workshop/workspace/stage-progress';
+import { viewStudent } from '@weekend/workshop/workspace/student-store';
 import { BoardError, sendReport } from '../member.ts';
 import { translateBoardError } from './board-errors.ts';
 import { createReport, currentMilestone } from './create-report.ts';
@@ -17,18 +17,18 @@ const timeoutsMs = [1_000, 3_000];
 /** Sends the progress and the student's next step. Returns a warning if the board does not have it. `file` stores the membership. */
 export async function reportProgress(opened?: Stage, file?: string): Promise<string | undefined> {
   const course = await tryLoadCourse();
-  const saved = readMembership(file);
+  const saved = readBoardLogin(file);
   const copyWarning = warnIfCopied(saved);
   if (!saved || copyWarning) return copyWarning;
   const all = applyCourse(readStageStatuses(), course);
   const now = Date.now();
-  const next = currentMilestone(saved, viewLearner(), findNextStep(all, opened?.number), now, all);
+  const next = currentMilestone(saved, viewStudent(), findNextStep(all, opened?.number), now, all);
   const wasSilent = saved.saidThatItIsSilent;
   try {
-    saveMembership(next, file);
+    saveBoardLogin(next, file);
     await sendReport(
       next.membership,
-      createReport(next, all, now, viewLearner()),
+      createReport(next, all, now, viewStudent()),
       wasSilent ? timeoutsMs.slice(0, 1) : timeoutsMs,
     );
     if (wasSilent) noteSilence(false, file);
@@ -45,6 +45,6 @@ export async function reportProgress(opened?: Stage, file?: string): Promise<str
 
 /** Reads the file again, because the student may have left the board, or graded again, during the request. */
 function noteSilence(isSilent: boolean, file: string | undefined): void {
-  const saved = readMembership(file);
-  if (saved) saveMembership({ ...saved, saidThatItIsSilent: isSilent }, file);
+  const saved = readBoardLogin(file);
+  if (saved) saveBoardLogin({ ...saved, saidThatItIsSilent: isSilent }, file);
 }

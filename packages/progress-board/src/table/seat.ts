@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { request } from 'node:http';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Membership } from '@weekend/workshop/workspace/membership';
+import type { BoardLogin } from '@weekend/workshop/workspace/board-login';
 import { createSignature } from '../identity.ts';
 import { linkLimits, openLink } from './link.ts';
 import {
@@ -32,7 +32,7 @@ const refusalByStatus: Record<number, SeatRefusal> = { 404: 'other-release', 426
 
 export class TableSeat {
   readonly tunnel: Tunnel;
-  readonly #membership: Membership;
+  readonly #membership: BoardLogin;
   readonly #table: number;
   readonly #instanceId = randomUUID();
   /** Missing until the laptop has sent its proof. */
@@ -41,7 +41,7 @@ export class TableSeat {
   #view: NodeView | undefined;
 
   /** `nodePort` is the port on loopback at which the laptop's node expects its peers. */
-  constructor(membership: Membership, table: number, nodePort: number) {
+  constructor(membership: BoardLogin, table: number, nodePort: number) {
     this.#membership = membership;
     this.#table = table;
     this.tunnel = new Tunnel(nodePort, (packet) => this.#send(packet));

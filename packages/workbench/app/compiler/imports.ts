@@ -1,4 +1,4 @@
-/** Finds the names that a learner can import, and the edits that import one. */
+/** Finds the names that a student can import, and the edits that import one. */
 import ts from '@typescript/typescript6';
 
 export interface Edit {

@@ -1,6 +1,6 @@
 /** Holds a page's list of stages, and decides whether a result belongs to the current files. */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { keepResult } from '@weekend/workshop/learner/standing';
+import { keepResult } from '@weekend/workshop/student/standing';
 import type { OfFiles, StageCard } from '../../server/http-types.ts';
 import { getJson, isConnected } from './server.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect } from 'vitest';
 import type { BookIndex } from '../../server/http-types.ts';
 import { checkBookExamples } from '../book-examples.ts';
-import type { Visitor } from './learner.ts';
+import type { Visitor } from './student.ts';
 
 export const bookChecks: readonly [name: string, check: (visitor: Visitor, site: string) => Promise<void>][] = [
   ['the book leaves out the mentor’s pages', checkMentorPages],

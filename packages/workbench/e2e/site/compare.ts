@@ -20,7 +20,7 @@ export const verdictsInNode = (submission: Submission): Promise<string[]> =>
 
 /** `page` shows the site. */
 export const verdictsInPage = (page: Page, { stage, file, milestone }: Submission): Promise<string[]> =>
-  gradeInPage(page, stage.name, asLearnerFiles(stage, file), milestone).then(formatVerdicts);
+  gradeInPage(page, stage.name, asStudentFiles(stage, file), milestone).then(formatVerdicts);
 
 /** Returns one line per milestone. Only a broken rule is named, because other messages contain paths, which differ. */
 const formatVerdicts = ({ milestones }: Grade | WireGrade): string[] =>
@@ -29,7 +29,7 @@ const formatVerdicts = ({ milestones }: Grade | WireGrade): string[] =>
   );
 
 /** Returns the file and its imports as helper files, and a stage file that exports them. */
-function asLearnerFiles(stage: Stage, file: string): Record<string, string> {
+function asStudentFiles(stage: Stage, file: string): Record<string, string> {
   const stub = displayPath(stubFile(stage));
   const nameOf = (path: string): string => `./copy/${relative(dirname(referenceFile(stage)), path)}`;
   const files = { [stub]: `export * from '${nameOf(file)}';` };

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { launch } from '../browser.ts';
 import { axeFinds } from '../visit.ts';
 import { copySite } from './copy-site.ts';
-import { correct, storedText, type, visitSite } from './learner.ts';
+import { correct, storedText, type, visitSite } from './student.ts';
 
 const timeout = 400_000;
 let site: string;

@@ -1,6 +1,6 @@
 /** Checks what a step shows before any grade. The site's tests call these checks. */
 import { expect } from 'vitest';
-import { passedWork, storeWork, type Visitor } from './learner.ts';
+import { passedWork, storeWork, type Visitor } from './student.ts';
 
 export async function checkNoGrade({ server, page }: Visitor): Promise<void> {
   await page.goto(`${server.url}#/grade/election`);

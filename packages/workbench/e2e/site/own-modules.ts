@@ -1,6 +1,6 @@
-/** Checks the warnings for a learner whose code is in an imported module. */
+/** Checks the warnings for a student whose code is in an imported module. */
 import { expect } from 'vitest';
-import { correct, file, storeWork, type, type Visitor } from './learner.ts';
+import { correct, file, storeWork, type, type Visitor } from './student.ts';
 
 export async function checkModuleWarnings(visitor: Visitor): Promise<void> {
   const { page, server } = visitor;

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { type, type Visitor } from './learner.ts';
+import { type, type Visitor } from './student.ts';
 
 export async function checkRefusedScripts({ server, page }: Visitor): Promise<void> {
   const advice = page.getByText('sends .js files as text/javascript');

@@ -1,6 +1,6 @@
 /** Gives the stages that a page has loaded to `findNextStep` and `judgeStage`. */
-import { findNextStep, type NextStep } from '@weekend/workshop/learner/next-step';
-import { judgeStage, listEdited, type StageVerdict, withoutExtras } from '@weekend/workshop/learner/standing';
+import { findNextStep, type NextStep } from '@weekend/workshop/student/next-step';
+import { judgeStage, listEdited, type StageVerdict, withoutExtras } from '@weekend/workshop/student/standing';
 import type { StageCard } from '../http-types.ts';
 
 export const judgeCard = (card: StageCard): StageVerdict => judgeStage({ ...card, stage: card });

@@ -1,4 +1,4 @@
-/** Provides the modules that the playground and the pictures run: the learner's files, the references and the mutants. */
+/** Provides the modules that the playground and the pictures run: the student's files, the references and the mutants. */
 import { RestrictionError } from '@weekend/runner/isolation/problem-text';
 import { callCompiler } from '../../app/compiler/client.ts';
 import type { EditorStage } from '../../app/editor/data.ts';
@@ -12,7 +12,7 @@ let solutions: Module[] | undefined;
 
 export async function listCode(): Promise<CodeVersions> {
   const [stages, others] = await Promise.all([loadData('stages'), linkSolutions()]);
-  return findCodeVersions([...(await Promise.all(stages.map(learnerModule))), ...others]);
+  return findCodeVersions([...(await Promise.all(stages.map(studentModule))), ...others]);
 }
 
 export async function linkSolutions(): Promise<Module[]> {
@@ -30,7 +30,7 @@ export async function instrumentCode(name: string): Promise<InstrumentedCode> {
   return { url: linkModules(stage.file, await callCompiler('compile', sources), stage.imports, instrument), sources };
 }
 
-async function learnerModule(stage: EditorStage): Promise<Module> {
+async function studentModule(stage: EditorStage): Promise<Module> {
   const { name, file, imports } = stage;
   const sources = filesOf(stage);
   const isWritten = sources[file] !== stage.stub;

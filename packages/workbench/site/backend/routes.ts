@@ -23,13 +23,13 @@ const grader = (): Promise<typeof import('./grades.ts')> => import('./grades.ts'
 
 const listCode = async (): Promise<object> => (await import('./list-code.ts')).listCode();
 
-const learner = (): Promise<typeof import('./learner.ts')> => import('./learner.ts');
+const student = (): Promise<typeof import('./student.ts')> => import('./student.ts');
 
 /** A first visit loads neither the record's rules nor the stubs. */
 const loadCards = async (): Promise<readonly StageCard[]> =>
   Object.keys(stored.peek()).length === 0
     ? loadData(`cards/${language.peek()}`)
-    : (await (await learner()).openStore()).cards();
+    : (await (await student()).openStore()).cards();
 
 const grades = new Grades(
   {
@@ -58,12 +58,12 @@ routes.onError((error, c) => c.json({ ok: false, message: `${texts.peek().notLoa
 routes.post('/language/:language', (c) => c.body(null, 204));
 routes.get('/stages', async (c) => c.json(await loadCards()));
 routes.post('/endings/:name/:how', async (c) => {
-  const ok = await (await learner()).closeEnding(c.req.param('name'), c.req.param('how'));
+  const ok = await (await student()).closeEnding(c.req.param('name'), c.req.param('how'));
   return c.json({ ok, message: '' });
 });
 // Only the site has this route. With a terminal, `weekend catch-up` skips a stage.
 routes.post('/skip/:stage', async (c) => {
-  const { stages, dispatch } = await (await learner()).openStore();
+  const { stages, dispatch } = await (await student()).openStore();
   const stage = stages.find(({ name }) => name === c.req.param('stage'));
   if (!stage) return c.notFound();
   dispatch({ kind: 'skipped', stages: [stage] });
@@ -94,7 +94,7 @@ routes.post('/grade/:stage', async (c) => {
 });
 routes.on(['GET', 'POST'], '/hint/:stage/:milestone', async (c) => {
   const { stage, milestone } = c.req.param();
-  return c.json(await (await learner()).openHints(stage, milestone, c.req.method === 'POST' ? 1 : 0));
+  return c.json(await (await student()).openHints(stage, milestone, c.req.method === 'POST' ? 1 : 0));
 });
 routes.get('/predictions', (c) => c.json(readPredictions()));
 routes.post('/predictions/:stage/:milestone/:choice', (c) => {

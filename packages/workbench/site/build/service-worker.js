@@ -1,6 +1,6 @@
 /**
  * Stores the whole site for offline use. The build adds `files` and `version`. A new version starts when all tabs of the old one
- * are closed, so that an open page always finds its own scripts. It also starts when the learner accepts it in `new-version.tsx`.
+ * are closed, so that an open page always finds its own scripts. It also starts when the student accepts it in `new-version.tsx`.
  */
 const prefix = `raft-weekend ${self.registration.scope} `;
 const cacheName = prefix + version;

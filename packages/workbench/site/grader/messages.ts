@@ -9,7 +9,7 @@ export interface GraderRequest {
   files: CompiledFiles;
   /** The reference solutions and checkpoints, for blame and scenes. */
   solutions: readonly Module[];
-  /** Whether the learner's code regularly reports the line that it runs. */
+  /** Whether the student's code regularly reports the line that it runs. */
   reportsPosition: boolean;
 }
 

@@ -12,7 +12,7 @@ import '../../app/pages/book/book.css';
 
 export const Cluster: FunctionComponent = () => {
   const ending = useJson<string>(`/api/ending/${language.value}`);
-  // The zip does not record skips. Without `catch-up`, a real cluster would run a file that the learner has given up.
+  // The zip does not record skips. Without `catch-up`, a real cluster would run a file that the student has given up.
   const skipped = useJson<StageCard[]>('/api/stages')?.filter(({ caughtUp }) => caughtUp) ?? [];
   const w = texts.value;
   // The ending of a later stage links to `#/cluster/STAGE`.

@@ -1,4 +1,4 @@
-/** Lets the editor keep the learner's files in the browser, instead of on the disk. */
+/** Lets the editor keep the student's files in the browser, instead of on the disk. */
 import { useSignal } from '@preact/signals';
 import { basename, dirname } from 'pathe';
 import { createRef, type RefObject } from 'preact';

@@ -16,7 +16,7 @@ test('reads its own download', () => {
   expect(read('work.zip', createZip(files))).toEqual(files);
 });
 
-test("takes only the learner's source files from a whole folder", () => {
+test("takes only the student's source files from a whole folder", () => {
   const others = [
     'solutions/03-election/election.ts',
     'exercises/03-election/election.test.ts',

@@ -1,4 +1,4 @@
-/** Converts the learner's files to a zip in the layout of `exercises/`, and reads uploaded files. */
+/** Converts the student's files to a zip in the layout of `exercises/`, and reads uploaded files. */
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { basename, dirname } from 'pathe';
 import { isSourcePath, maxFileBytes } from '../../server/editor/source-path.ts';

@@ -1,4 +1,4 @@
-/** Stores the learner's first choice for each question of the tasks. */
+/** Stores the student's first choice for each question of the tasks. */
 import type { Predictions } from '@weekend/workshop/workspace/predictions';
 import { store, stored } from './storage.ts';
 

@@ -1,5 +1,5 @@
 /**
- * Stores the learner's files and progress in `localStorage`. Each file has its own key, so that two tabs can edit different
+ * Stores the student's files and progress in `localStorage`. Each file has its own key, so that two tabs can edit different
  * files. Later versions of the site must keep these keys.
  */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';

@@ -5,8 +5,8 @@ import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
-import { apply } from '../learner/apply.ts';
-import { newLearner } from '../learner/record.ts';
+import { apply } from '../student/apply.ts';
+import { newStudent } from '../student/record.ts';
 import { readBestVersion, saveBestVersion } from './best-version.ts';
 import { nextHint } from './hint-steps.ts';
 import { readPredictions, savePrediction } from './predictions.ts';
@@ -48,7 +48,7 @@ test('each milestone and mistake has its own count of shown hints, up to three',
 });
 
 test('the count ends at the length of the list of hints', () => {
-  const open = (total: number) => apply(newLearner, { kind: 'opened-hints', key: 'a', count: 9, total }, untouchedWork);
+  const open = (total: number) => apply(newStudent, { kind: 'opened-hints', key: 'a', count: 9, total }, untouchedWork);
   expect([open(2).hints, open(4).hints]).toEqual([{ a: 2 }, { a: 4 }]);
 });
 

@@ -5,8 +5,8 @@ import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace, saveGraded } from '../../testing/test-workspace.ts';
 import type { Grade } from '../grade.ts';
 import { readGrades } from './formats/progress-file.ts';
-import { progressFile, setAsideDamagedProgress, viewLearner } from './learner-store.ts';
 import { hashText } from './read-work.ts';
+import { progressFile, setAsideDamagedProgress, viewStudent } from './student-store.ts';
 
 const grade = (passed: boolean): Grade => ({
   stage: 'election',
@@ -45,14 +45,14 @@ test('keeps the mistake of a milestone until the next grade', () => {
   const mistake = { id: 'not-plain-data', values: { path: 'state.votes' } };
   const milestones = grade(false).milestones.map((result) => ({ ...result, failure: { ...failure, mistake } }));
   saveGraded(at, { ...grade(false), milestones });
-  expect(viewLearner(at).gradeOf(election)?.mistakes?.majority).toEqual(mistake);
+  expect(viewStudent(at).gradeOf(election)?.mistakes?.majority).toEqual(mistake);
   saveGraded(at, grade(true));
-  expect(viewLearner(at).gradeOf(election)?.mistakes?.majority).toBeUndefined();
+  expect(viewStudent(at).gradeOf(election)?.mistakes?.majority).toBeUndefined();
 });
 
 test('returns empty progress if there is no file', () => {
   const at = createTestWorkspace();
-  expect([viewLearner(at).gradeOf(election), setAsideDamagedProgress(at.home)]).toEqual([undefined, undefined]);
+  expect([viewStudent(at).gradeOf(election), setAsideDamagedProgress(at.home)]).toEqual([undefined, undefined]);
 });
 
 test.for([
@@ -67,7 +67,7 @@ test.for([
   const file = progressFile(at.home);
   mkdirSync(at.home);
   writeFileSync(file, text);
-  expect(viewLearner(at).gradeOf(election)).toBeUndefined();
+  expect(viewStudent(at).gradeOf(election)).toBeUndefined();
   expect(setAsideDamagedProgress(at.home)).toContain('was renamed to');
   expect(readFileSync(`${file}.damaged`, 'utf8')).toBe(text);
   expect(existsSync(file)).toBe(false);

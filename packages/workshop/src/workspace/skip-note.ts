@@ -3,7 +3,7 @@ import { t } from '@weekend/messages/t';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
 import { passesMainPath } from '../main-path.ts';
 import type { Stage } from '../stages.ts';
-import { viewLearner } from './learner-store.ts';
+import { viewStudent } from './student-store.ts';
 import { type WorkspacePaths, workspacePaths } from './workspace-paths.ts';
 
 /** Returns the note for a saved grade of the student's own file. */
@@ -13,11 +13,11 @@ export function findSkipNote(
   at: WorkspacePaths = workspacePaths,
 ): string | undefined {
   if (!passesMainPath(stage, grade.milestones)) return undefined;
-  return viewLearner(at).usesReference(stage) ? describeWayBack([stage]) : describeReturn(stage, at);
+  return viewStudent(at).usesReference(stage) ? describeWayBack([stage]) : describeReturn(stage, at);
 }
 
 export const describeReturn = (stage: Stage, at: WorkspacePaths): string | undefined =>
-  viewLearner(at).hasJustReturned(stage) ? t('skip-ended', { number: stage.number }) : undefined;
+  viewStudent(at).hasJustReturned(stage) ? t('skip-ended', { number: stage.number }) : undefined;
 
 export function describeWayBack(skipped: readonly Stage[]): string {
   const numbers = skipped.map(({ number }) => number);

@@ -7,7 +7,7 @@ import { findUnpassed } from '@weekend/workshop/main-path';
 import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { stepOf } from '@weekend/workshop/steps';
 import { readTask } from '@weekend/workshop/task';
-import { viewLearner } from '@weekend/workshop/workspace/learner-store';
+import { viewStudent } from '@weekend/workshop/workspace/student-store';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 
 export interface TableFile {
@@ -19,17 +19,17 @@ export interface TableFile {
 
 /** A student's file runs if exactly its current files have passed the main path of its stage, and it is not skipped. */
 export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
-  const learner = viewLearner(at);
+  const student = viewStudent(at);
   return stages
     .filter((stage) => courseRowOf(stage).runsInSharedCluster)
     .map((stage) => {
-      if (learner.usesReference(stage)) return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
-      const grade = learner.gradeOf(stage);
+      if (student.usesReference(stage)) return { stage, file: referenceFile(stage), whyReplaced: t('seat-skipped') };
+      const grade = student.gradeOf(stage);
       // After an endless loop in a further step, the main path can pass, but a node could still run that loop.
       const [untested] = Object.keys(grade?.kept ?? {});
       const milestone = findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ?? untested;
       const step = stepOf(readTask(stage), milestone);
-      const needsGrade = !grade?.hash || learner.checkOf(stage) === 'ungraded';
+      const needsGrade = !grade?.hash || student.checkOf(stage) === 'ungraded';
       const whyReplaced = needsGrade
         ? t(grade ? 'seat-changed' : 'seat-not-graded', { command: `${weekendCommand()} grade ${stage.number}` })
         : milestone && t('seat-not-passed', { step: step?.number ?? 1 });

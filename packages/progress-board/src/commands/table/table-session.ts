@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { print } from '@weekend/system/terminal/output';
 import { colorize, stripControlCharacters, wrapText } from '@weekend/system/terminal/text';
-import type { Membership } from '@weekend/workshop/workspace/membership';
+import type { BoardLogin } from '@weekend/workshop/workspace/board-login';
 import { nodeId, type Round, type SeatEvent, TableSeat, toOneLine } from '../../table/seat.ts';
 import { chooseTableFiles, type TableFile } from './entry-check.ts';
 import { sendLine } from './send-line.ts';
@@ -13,7 +13,7 @@ import { type NodeStatus, TableNode } from './table-node.ts';
 import { describeLines, describeRole } from './table-sentences.ts';
 
 export interface TableSettings {
-  membership: Membership;
+  membership: BoardLogin;
   table: number;
   /** The folder for the node's data. */
   folder: string;

@@ -1,6 +1,6 @@
 /** What the guide needs of five nodes. Real processes and the simulation both provide it. */
 import { effect } from '@preact/signals';
-import type { FailedRun } from '@weekend/workshop/learner/endings';
+import type { FailedRun } from '@weekend/workshop/student/endings';
 import type { FunctionComponent } from 'preact';
 import type { Survival } from '../../../server/http-types.ts';
 import type { Runtime } from '../cluster/start-options.tsx';

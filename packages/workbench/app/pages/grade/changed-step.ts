@@ -4,7 +4,7 @@ import { restoreResults } from '@weekend/workshop/progress/restore-results';
 import { findPosition, lastKnownStateOfStep } from '@weekend/workshop/step-position';
 import type { StageCard, TaskStep, WireGrade } from '../../../server/http-types.ts';
 
-export interface Snapshot {
+export interface GradedCard {
   card: StageCard;
   /** Missing after a reload, which keeps only the states in `card`. */
   grade: WireGrade | undefined;
@@ -14,8 +14,8 @@ export interface Snapshot {
 export function findChangedStep(
   steps: readonly TaskStep[],
   shown: TaskStep,
-  before: Snapshot,
-  { card, grade }: Snapshot,
+  before: GradedCard,
+  { card, grade }: GradedCard,
 ): TaskStep | undefined {
   if (!grade || lastKnownStateOfStep(before.card, shown) !== 'passed') return undefined;
   // A step whose code broke an earlier step has not shown its success yet.

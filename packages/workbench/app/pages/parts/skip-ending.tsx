@@ -1,5 +1,5 @@
 /** The button that skips an ending, and the link that skips the steps before Vault. */
-import { endingName, isEnding, type NextStep } from '@weekend/workshop/learner/next-step';
+import { endingName, isEnding, type NextStep } from '@weekend/workshop/student/next-step';
 import type { FunctionComponent } from 'preact';
 import type { StageCard } from '../../../server/http-types.ts';
 import { words } from '../../messages/words.ts';

@@ -1,8 +1,8 @@
 /** `endings.json`: a list of `NAME`, `skipped-NAME` and `NAME-without-STAGE`. */
 import { join } from 'node:path';
 import { tryReadJson, writeFileAtomic } from '@weekend/system/files/atomic-file';
-import type { ClosedEnding } from '../../learner/record.ts';
-import { listEndingNames, parseEndings } from '../../learner/stored-json.ts';
+import type { ClosedEnding } from '../../student/record.ts';
+import { listEndingNames, parseEndings } from '../../student/stored-json.ts';
 
 export const endingsFile = (home: string): string => join(home, 'endings.json');
 

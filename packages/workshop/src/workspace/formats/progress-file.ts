@@ -6,14 +6,14 @@ import { t } from '@weekend/messages/t';
 import { isRecord, parseJson } from '@weekend/protocol/json';
 import { renameWhenFree, writeJson } from '@weekend/system/files/atomic-file';
 import { displayPath } from '@weekend/system/paths';
-import type { Learner } from '../../learner/record.ts';
-import type { SavedGrade } from '../../learner/saved-grade.ts';
-import { isSavedGrade } from '../../learner/stored-json.ts';
+import type { Student } from '../../student/record.ts';
+import type { SavedGrade } from '../../student/saved-grade.ts';
+import { isSavedGrade } from '../../student/stored-json.ts';
 
 export const progressFile = (home: string): string => join(home, 'progress.json');
 
 /** Returns undefined if the file is damaged. Replaces the earlier ids of milestones by the current ones. */
-export function readGrades(home: string): Learner['grades'] | undefined {
+export function readGrades(home: string): Student['grades'] | undefined {
   let stored: unknown;
   try {
     stored = parseJson(readFileSync(progressFile(home), 'utf8'));
@@ -31,7 +31,7 @@ export function readGrades(home: string): Learner['grades'] | undefined {
   return grades;
 }
 
-export const writeGrades = (home: string, stages: Learner['grades']): void =>
+export const writeGrades = (home: string, stages: Student['grades']): void =>
   writeJson(progressFile(home), { version: 1, stages });
 
 /** Renames a damaged file, so that the next grade does not replace it. Returns a note for the student. */

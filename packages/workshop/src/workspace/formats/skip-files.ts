@@ -5,8 +5,8 @@
 import { join } from 'node:path';
 import { isRecord } from '@weekend/protocol/json';
 import { toJson, tryReadJson, writeJson } from '@weekend/system/files/atomic-file';
-import type { Learner, Skip } from '../../learner/record.ts';
 import { stages } from '../../stages.ts';
+import type { Skip, Student } from '../../student/record.ts';
 import { recordStep } from '../undo-history.ts';
 import type { WorkspacePaths } from '../workspace-paths.ts';
 
@@ -14,7 +14,7 @@ export const lineupFile = (home: string): string => join(home, 'lineup.json');
 
 const returnsFile = (home: string): string => join(home, 'returns.json');
 
-export function readSkips(home: string): Learner['skips'] {
+export function readSkips(home: string): Student['skips'] {
   const { lineup, skips, returns } = readFiles(home);
   function readSkip(name: string): Skip | undefined {
     if (lineup[name] !== 'reference') return undefined;

@@ -15,7 +15,7 @@ export interface Keys {
 }
 
 /** What a student's computer stores about its board. */
-export interface Membership {
+export interface BoardLogin {
   /** The board's address, such as `http://192.168.1.20:4870`. */
   url: string;
   name: string;
@@ -25,8 +25,8 @@ export interface Membership {
 export const fileProblems = ['does-not-load', 'hangs', 'crashes', 'breaks-rule'] as const;
 export type FileProblem = (typeof fileProblems)[number];
 
-export interface SavedMembership {
-  membership: Membership;
+export interface SavedBoardLogin {
+  membership: BoardLogin;
   /** Identifies the folder that has joined. Missing in files of 0.6.0 and earlier. */
   folderId?: string;
   /** The computer and the path of that folder. */
@@ -45,36 +45,36 @@ const inHome = join(root, '.weekend', 'membership.json');
  * Reads which board this computer has joined. Returns undefined if there is none or the file is damaged. Joining again
  * repairs the file.
  */
-export function readMembership(file = inHome): SavedMembership | undefined {
-  return tryReadJson(file) as SavedMembership | undefined;
+export function readBoardLogin(file = inHome): SavedBoardLogin | undefined {
+  return tryReadJson(file) as SavedBoardLogin | undefined;
 }
 
 /** Saves the data. Only the owner can read the file, because it contains the key that signs reports. */
-export function saveMembership(membership: SavedMembership, file = inHome): void {
+export function saveBoardLogin(membership: SavedBoardLogin, file = inHome): void {
   writeFileAtomic(file, `${JSON.stringify(membership, null, 2)}\n`);
 }
 
 /** Stops the reports. Keeps the keys in another file, so that the student gets the same row if they join again. */
-export function endMembership(file = inHome): void {
+export function endBoardLogin(file = inHome): void {
   if (existsSync(file)) renameSync(file, formerFile(file));
 }
 
-export const readFormerMembership = (): SavedMembership | undefined => readMembership(formerFile(inHome));
+export const readFormerBoardLogin = (): SavedBoardLogin | undefined => readBoardLogin(formerFile(inHome));
 
 /** Returns a warning in a copy of the folder that has joined, because the keys may be a classmate's. */
-export const warnIfCopied = (saved: SavedMembership | undefined): string | undefined =>
+export const warnIfCopied = (saved: SavedBoardLogin | undefined): string | undefined =>
   saved && isCopied(saved)
     ? t('board-copied', { name: saved.membership.name, command: `${weekendCommand()} leave` })
     : undefined;
 
 /** Returns whether another folder has joined with these keys. Also compares the place, because some file systems have no stable ids. */
-export function isCopied({ folderId, folderPlace }: SavedMembership): boolean {
+export function isCopied({ folderId, folderPlace }: SavedBoardLogin): boolean {
   const here = identifyFolder();
   return folderPlace !== undefined && folderPlace !== here.folderPlace && folderId !== here.folderId;
 }
 
 /** The id changes if the student's folder is copied, but not if it is renamed. */
-export function identifyFolder(): Required<Pick<SavedMembership, 'folderId' | 'folderPlace'>> {
+export function identifyFolder(): Required<Pick<SavedBoardLogin, 'folderId' | 'folderPlace'>> {
   const { ino, birthtimeNs } = statSync(root, { bigint: true });
   return { folderId: `${ino}-${birthtimeNs}`, folderPlace: `${hostname()}:${realpathSync(root)}` };
 }

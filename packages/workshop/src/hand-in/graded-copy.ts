@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import type { Stage } from '../stages.ts';
 import type { StageFiles, StageSource } from './stage-files.ts';
 
-export interface SubmissionSnapshot {
+export interface GradedCopy {
   stage: Stage;
   /** The absolute path of the copy. */
   file: string;
@@ -15,7 +15,7 @@ export interface SubmissionSnapshot {
 }
 
 /** Copies the files of a stage to a subfolder of `folder`, and replaces the earlier copy. */
-export function takeSnapshot(stage: Stage, { files, source }: StageFiles, folder: string): SubmissionSnapshot {
+export function copyStage(stage: Stage, { files, source }: StageFiles, folder: string): GradedCopy {
   const stageFolder = join(folder, stage.folder);
   rmSync(stageFolder, { recursive: true, force: true });
   const hash = createHash('sha256').update(stage.name);

@@ -153,7 +153,7 @@ export const withEarlyResult = <Each extends MilestoneStanding>(
 
 type EarlyResult = Parameters<typeof stateOf>[0] & Pick<MilestoneStanding, 'isCurrent' | 'part'>;
 
-/** Returns whether the learner has edited, graded or skipped the stage. */
+/** Returns whether the student has edited, graded or skipped the stage. */
 export const hasActivity = (stage: Pick<Standing, 'editedAt' | 'caughtUp'> & { graded: boolean }): boolean =>
   Boolean(stage.graded || stage.editedAt || stage.caughtUp);
 

@@ -1,11 +1,11 @@
-/** The learner's record, as plain data. `apply.ts` changes it, `view.ts` reads it, and a store keeps it. */
+/** The student's record, as plain data. `apply.ts` changes it, `view.ts` reads it, and a store keeps it. */
 import type { Solution, StageOutline } from '../main-path.ts';
 import type { SavedStart, StepStart } from '../step-start.ts';
 import type { SavedGrade } from './saved-grade.ts';
 import type { StageFiles } from './stage-files.ts';
 
 /** The keys of `grades`, `starts` and `skips` are the names of stages. */
-export interface Learner {
+export interface Student {
   grades: ByName<SavedGrade>;
   starts: ByName<SavedStart>;
   skips: ByName<Skip>;
@@ -16,7 +16,7 @@ export interface Learner {
 
 type ByName<Value> = Readonly<Record<string, Value | undefined>>;
 
-export const newLearner: Learner = { grades: {}, starts: {}, skips: {}, hints: {}, endings: [] };
+export const newStudent: Student = { grades: {}, starts: {}, skips: {}, hints: {}, endings: [] };
 
 /** `skips.ts` explains the kinds. */
 export interface Skip {

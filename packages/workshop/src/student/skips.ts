@@ -3,7 +3,7 @@
  *
  * | kind         | what has happened                     | a cluster runs |
  * |--------------|---------------------------------------|----------------|
- * | `skipped`    | the learner has skipped the stage     | the reference  |
+ * | `skipped`    | the student has skipped the stage     | the reference  |
  * | `resumed`    | a later edit has failed a grade       | the reference  |
  * | `returned`   | a later edit has passed the main path | their file     |
  * | `taken-back` | `catch-up --mine`                     | their file     |

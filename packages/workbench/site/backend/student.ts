@@ -1,13 +1,13 @@
-/** Opens the learner's record for the site's backend, and passes the pages' requests to it. */
+/** Opens the student's record for the site's backend, and passes the pages' requests to it. */
 
-import { judgeEnding } from '@weekend/workshop/learner/endings';
-import { hintKey } from '@weekend/workshop/learner/record';
+import { judgeEnding } from '@weekend/workshop/student/endings';
+import { hintKey } from '@weekend/workshop/student/record';
 import { language } from '../../app/messages/words.ts';
 import { readPreference } from '../../app/preferences.ts';
 import type { Hints } from '../../server/http-types.ts';
 import { loadData } from '../data.ts';
-import { type BrowserStore, createBrowserStore } from '../work/learner-store.ts';
 import { store, stored } from '../work/storage.ts';
+import { type BrowserStore, createBrowserStore } from '../work/student-store.ts';
 
 export async function openStore(): Promise<BrowserStore> {
   const [sources, cards] = await Promise.all([loadData('stages'), loadData(`cards/${language.peek()}`)]);
@@ -22,9 +22,9 @@ export async function closeEnding(name: string, how: string): Promise<boolean> {
     dispatch({ kind: 'closed-ending', ending: { name, how, without: [] } });
     return true;
   }
-  const learner = view();
-  const all = learner.statuses(stages).map((status) => ({ ...status.stage, ...status }));
-  const outcome = judgeEnding(name, learner, all, (stage) => learner.describeFile(stage).runsOwnFile);
+  const student = view();
+  const all = student.statuses(stages).map((status) => ({ ...status.stage, ...status }));
+  const outcome = judgeEnding(name, student, all, (stage) => student.describeFile(stage).runsOwnFile);
   if (outcome.kind === 'finished') dispatch({ kind: 'closed-ending', ending: outcome.ending });
   return view().hasFinished(name);
 }

@@ -1,7 +1,7 @@
-/** Translates between the learner's record and the keys in the browser, which the package's README lists. */
+/** Translates between the student's record and the keys in the browser, which the package's README lists. */
 import { isRecord, parseJson } from '@weekend/protocol/json';
-import type { Learner, Skip } from '@weekend/workshop/learner/record';
-import type { SavedGrade } from '@weekend/workshop/learner/saved-grade';
+import type { Skip, Student } from '@weekend/workshop/student/record';
+import type { SavedGrade } from '@weekend/workshop/student/saved-grade';
 import {
   isSavedGrade,
   listChanged,
@@ -9,15 +9,15 @@ import {
   parseEndings,
   parseStart,
   serializeStart,
-} from '@weekend/workshop/learner/stored-json';
+} from '@weekend/workshop/student/stored-json';
 import type { Entries } from './edit-times.ts';
 
 /** `hashOf` returns the hash of a stage whose main file has this text, or is the stub. */
-export function readLearner(
+export function readStudent(
   entries: Entries,
   names: readonly string[],
   hashOf: (name: string, text?: string) => string | undefined,
-): Learner {
+): Student {
   const byName = <Value>(read: (name: string) => Value): Record<string, Value> =>
     Object.fromEntries(names.map((name) => [name, read(name)]));
   function readSkip(name: string): Skip | undefined {
@@ -37,7 +37,7 @@ export function readLearner(
 }
 
 /** Returns the keys to write. An empty value removes what the key has said. */
-export function listChanges(before: Learner, after: Learner): Entries {
+export function listChanges(before: Student, after: Student): Entries {
   const changes: Record<string, string> = {};
   for (const [name, grade] of listChanged(before.grades, after.grades))
     changes[`grades/${name}`] = JSON.stringify(grade);

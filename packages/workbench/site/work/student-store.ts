@@ -1,15 +1,15 @@
-/** Keeps the learner's record in the browser. It has no rules: see `workshop/src/learner`. */
+/** Keeps the student's record in the browser. It has no rules: see `workshop/src/student`. */
 import { checksum } from '@weekend/log-store';
 import { withoutComments } from '@weekend/workshop/code/tokens';
-import { apply, type LearnerEvent } from '@weekend/workshop/learner/apply';
-import type { Learner, NamedStage, Work } from '@weekend/workshop/learner/record';
-import { identifyFiles, type StageFiles } from '@weekend/workshop/learner/stage-files';
-import { type LearnerView, view } from '@weekend/workshop/learner/view';
+import { apply, type StudentEvent } from '@weekend/workshop/student/apply';
+import type { NamedStage, Student, Work } from '@weekend/workshop/student/record';
+import { identifyFiles, type StageFiles } from '@weekend/workshop/student/stage-files';
+import { type StudentView, view } from '@weekend/workshop/student/view';
 import type { EditorStage } from '../../app/editor/data.ts';
 import type { StageCard } from '../../server/http-types.ts';
 import { type Entries, editKey } from './edit-times.ts';
-import { listBelow, listChanges, readLearner } from './learner-keys.ts';
 import { readModules } from './read-modules.ts';
+import { listBelow, listChanges, readStudent } from './student-keys.ts';
 
 interface Keys {
   read(): Entries;
@@ -21,14 +21,14 @@ interface Keys {
 export interface BrowserStore {
   stages: readonly (StageCard & NamedStage)[];
   work: Work;
-  view(): LearnerView;
-  dispatch(event: LearnerEvent): void;
+  view(): StudentView;
+  dispatch(event: StudentEvent): void;
   cards(): StageCard[];
 }
 
 type Source = Pick<EditorStage, 'name' | 'file' | 'stub' | 'handlers' | 'steps'>;
 
-/** `blank`: the cards of a new learner. */
+/** `blank`: the cards of a new student. */
 export function createBrowserStore(keys: Keys, sources: readonly Source[], blank: readonly StageCard[]): BrowserStore {
   const sourceOf = (name: string): Source => sources.find((each) => each.name === name) as Source;
   const textOf = (name: string): string => keys.read()[sourceOf(name).file] ?? sourceOf(name).stub;
@@ -52,7 +52,7 @@ export function createBrowserStore(keys: Keys, sources: readonly Source[], blank
     stepsOf: ({ name }) => sourceOf(name).steps,
   };
   const names = sources.map(({ name }) => name);
-  const read = (): Learner => readLearner(keys.read(), names, (name, text) => identify(name, text).stageHash);
+  const read = (): Student => readStudent(keys.read(), names, (name, text) => identify(name, text).stageHash);
   return {
     stages,
     work,

@@ -2,34 +2,34 @@
 import { clusterEnding, courseRowOf, vaultEnding } from '../course-table.ts';
 import type { ClosedEnding, NamedStage } from './record.ts';
 import { judgeStage, type Standing, standingsIn, withoutExtras } from './standing.ts';
-import type { FileCheck, LearnerView } from './view.ts';
+import type { FileCheck, StudentView } from './view.ts';
 
-/** `other-code`: the run did not use the learner's files of `stages`. `not-due`: the learner has not reached the ending. */
+/** `other-code`: the run did not use the student's files of `stages`. `not-due`: the student has not reached the ending. */
 export type EndingOutcome =
   | { kind: 'finished'; ending: ClosedEnding }
   | { kind: 'needs-grade' | 'other-code'; stages: string[] }
   | { kind: 'finished-before' | 'not-due' };
 
-/** One run does not test every rule, so the files must also have passed. `hasRun`: whether the learner's file of a stage ran. */
+/** One run does not test every rule, so the files must also have passed. `hasRun`: whether the student's file of a stage ran. */
 export function judgeEnding<Stage extends NamedStage>(
   name: string,
-  learner: LearnerView,
+  student: StudentView,
   all: readonly Standing<Stage>[],
   hasRun: (stage: Stage) => boolean,
 ): EndingOutcome {
-  if (learner.hasFinished(name)) return { kind: 'finished-before' };
+  if (student.hasFinished(name)) return { kind: 'finished-before' };
   const part = listStages(name, all);
   const isWritten = (each: Standing<Stage>): boolean =>
-    judgeStage(each).reached !== 'unfinished' || (hasRun(each.stage) && learner.checkOf(each.stage) !== 'untouched');
+    judgeStage(each).reached !== 'unfinished' || (hasRun(each.stage) && student.checkOf(each.stage) !== 'untouched');
   const required = name === vaultEnding ? part : part.slice(-1);
   if (required.length === 0 || !required.every(isWritten)) return { kind: 'not-due' };
   const own = part.filter((each) => !each.caughtUp && isWritten(each));
-  // The first weekend also ends for a learner who has skipped all stages of the nodes. The other endings are about a file.
+  // The first weekend also ends for a student who has skipped all stages of the nodes. The other endings are about a file.
   if (own.length === 0 && name !== clusterEnding)
     return name === vaultEnding ? { kind: 'other-code', stages: namesOf(part) } : { kind: 'not-due' };
   const unused = own.filter(({ stage }) => !hasRun(stage));
   if (unused.length > 0) return { kind: 'other-code', stages: namesOf(unused) };
-  const untested = own.filter(({ stage }) => learner.checkOf(stage) !== 'passed');
+  const untested = own.filter(({ stage }) => student.checkOf(stage) !== 'passed');
   if (untested.length > 0) return { kind: 'needs-grade', stages: namesOf(untested) };
   const replaced = name === clusterEnding ? listNodeStages(all).filter((each) => !own.includes(each)) : [];
   return { kind: 'finished', ending: { name, how: 'finish', without: namesOf(replaced) } };

@@ -1,4 +1,4 @@
-/** Everything that commands and pages can read from the learner's record and files. */
+/** Everything that commands and pages can read from the student's record and files. */
 
 import { partOf, vaultEnding } from '../course-table.ts';
 import { sumPoints } from '../grade.ts';
@@ -10,13 +10,13 @@ import {
   type UnwrittenCall,
 } from '../main-path.ts';
 import { historyMarks, openStart, type StepStart } from '../step-start.ts';
-import type { Learner, NamedStage, Work } from './record.ts';
+import type { NamedStage, Student, Work } from './record.ts';
 import { isGradeOf, type SavedGrade, standingOf } from './saved-grade.ts';
 import { describeSkip, hasJustReturned, usesReference } from './skips.ts';
 import type { StageFiles } from './stage-files.ts';
 import { keepResult, listEdited, type MilestoneStanding, type Standing } from './standing.ts';
 
-export interface LearnerView {
+export interface StudentView {
   /** Returns the input of `findNextStep`. */
   statuses<Stage extends NamedStage>(stages: readonly Stage[]): Status<Stage>[];
   /** Returns the last grade. It does not count while its file is reset or deleted, and counts again after `undo`. */
@@ -33,7 +33,7 @@ export interface LearnerView {
   hasJustReturned(stage: NamedStage): boolean;
   hasFinished(ending: string): boolean;
   countHints(key: string): number;
-  /** Returns whether the learner has opened `count` hints for any one mistake of the milestone. */
+  /** Returns whether the student has opened `count` hints for any one mistake of the milestone. */
   hasOpenedHints(stage: NamedStage, milestone: string, count: number): boolean;
 }
 
@@ -46,7 +46,7 @@ export interface FileFacts {
   filesHash: string | undefined;
   /** The functions that call `notWritten` in the graded file or, without a grade, in the current one. */
   unwritten: readonly string[];
-  /** Whether a cluster runs the learner's file. */
+  /** Whether a cluster runs the student's file. */
   runsOwnFile: boolean;
 }
 
@@ -61,7 +61,7 @@ export interface Status<Stage extends NamedStage> extends Standing<Stage> {
   loadError?: string;
 }
 
-export function view({ grades, starts, skips, hints, endings }: Learner, work: Work): LearnerView {
+export function view({ grades, starts, skips, hints, endings }: Student, work: Work): StudentView {
   const startOf = (stage: NamedStage, text = work.filesOf(stage)?.text ?? ''): StepStart =>
     openStart(stage, work.stepsOf(stage), starts[stage.name], text);
 
@@ -71,7 +71,7 @@ export function view({ grades, starts, skips, hints, endings }: Learner, work: W
     const { text = '', hash } = work.filesOf(stage) ?? {};
     if (grade.hash !== hash && work.editedAt(stage) === undefined) return undefined;
     if (grade.shown?.kind !== 'broken') return grade;
-    // The learner can ask for the report after its grade.
+    // The student can ask for the report after its grade.
     return { ...grade, shown: { ...grade.shown, ...historyMarks(startOf(stage, text), grade.shown.id, text) } };
   }
 

@@ -1,9 +1,9 @@
-/** Checks that a learner who gives up a stage can finish the weekend. The site's tests call these checks. */
+/** Checks that a student who gives up a stage can finish the weekend. The site's tests call these checks. */
 import { readFileSync } from 'node:fs';
 import { checkpointFile, findStage } from '@weekend/workshop/stages';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { correct, passedWork, storeWork, terminalCommand, type, type Visitor } from './learner.ts';
+import { correct, passedWork, storeWork, terminalCommand, type, type Visitor } from './student.ts';
 
 const replication = 'exercises/04-log-replication/log-replication.ts';
 
@@ -38,7 +38,7 @@ export async function checkSkippedStage(visitor: Visitor): Promise<void> {
   const commands = await page.locator('pre', { hasText: 'catch-up' }).textContent();
   expect(commands).toBe('npm start\nnpx weekend catch-up log-replication');
 
-  // A learner who finishes an earlier stage after the ending sees the heading only in a second run.
+  // A student who finishes an earlier stage after the ending sees the heading only in a second run.
   await page.goto(`${server.url}#/finish`);
   await finishWeekend(page);
 
@@ -59,7 +59,7 @@ export async function checkAllSkipped({ server, page }: Visitor): Promise<void> 
   await type(page, 'def apply():');
   await page.keyboard.press('ControlOrMeta+s');
   await page.locator('button.link', { hasText: 'Skip this stage and continue: 09' }).click();
-  // As in the terminal, a learner without a file of their own has no ending to run.
+  // As in the terminal, a student without a file of their own has no ending to run.
   await page.locator('.stage-line', { hasText: '09 ·' }).waitFor();
   await page.goto(`${server.url}#/finish`);
   await finishWeekend(page);

@@ -1,4 +1,4 @@
-/** What a learner does in the tests of the site. */
+/** What a student does in the tests of the site. */
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -46,7 +46,7 @@ export async function storeWork({ server, page }: Visitor, work: Record<string, 
   }, Object.entries(work));
 }
 
-/** Returns the stored work of a learner who has passed these stages. */
+/** Returns the stored work of a student who has passed these stages. */
 export const passedWork = (...names: string[]): Record<string, string> =>
   Object.fromEntries(
     names

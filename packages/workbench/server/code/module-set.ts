@@ -15,7 +15,7 @@ import { packageModule, packages } from './packages.ts';
 import { redirected, strip } from './strip.ts';
 
 /** Modules that share the address prefix `/code/HASH/`. */
-export interface Snapshot {
+export interface ModuleSet {
   hash: string;
   /** Returns a module by its path from the repository's root. */
   text(path: string): string | undefined;
@@ -37,8 +37,8 @@ export const packagesHash: string = hashOf(Object.keys(packages).map((name) => [
 export const packageUrl = (name: string): string => `/code/framework/${packagesHash}/${basename(name)}.js`;
 
 /** `files` contains all files that were read, even if one of them is invalid, so that they can be watched for changes. */
-export type CodeSnapshot = { files: readonly string[] } & (
-  | { kind: 'taken'; snapshot: Snapshot }
+export type ReadModules = { files: readonly string[] } & (
+  | { kind: 'taken'; moduleSet: ModuleSet }
   | { kind: 'wrong'; problem: CodeProblem }
 );
 
@@ -46,7 +46,7 @@ export type CodeSnapshot = { files: readonly string[] } & (
 const maxCharacters = 2_000_000;
 
 /** Reads `entry` and its imports. `entry` is a path from the repository's root. */
-export function takeSnapshot(entry: string, importRules: ImportRules): CodeSnapshot {
+export function readModules(entry: string, importRules: ImportRules): ReadModules {
   const files = new Map<string, string>();
   const waiting = [entry];
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
@@ -58,7 +58,7 @@ export function takeSnapshot(entry: string, importRules: ImportRules): CodeSnaps
   return {
     kind: 'taken',
     files: [...files.keys()],
-    snapshot: { hash: hashOf(files), text: (path) => files.get(path) },
+    moduleSet: { hash: hashOf(files), text: (path) => files.get(path) },
   };
 }
 
