@@ -2,7 +2,6 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
-import { listLockedStages } from '@weekend/workshop/marks/counted';
 import { loadCourse } from '@weekend/workshop/marks/course';
 import { stages } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
@@ -37,12 +36,12 @@ test.for([
 test.for([
   [undefined, [], 'can open all'],
   ['stages: 3\nunlock: true', [], 'can open all'],
-  ['stages: 3\nbest: { count: 1, of: [7, 9] }', ['election', 'snapshots', 'gossip'], 'count (03, 07, 09)'],
+  ['stages: 3\nbest: { count: 1, of: [7, 9] }', stages.map(({ name }) => name), 'all are locked'],
 ] as const)('with the rules %j, a starter has no readable copy of %j, and says so', async ([rules, locked, line]) => {
   const course = rules && (await loadCourse(submission(rules, 'course.yml')));
   const folder = temporaryFolder();
   mkdirSync(join(folder, 'solutions'));
-  addReadableReferences(folder, listLockedStages(course));
+  addReadableReferences(folder, course);
   const copies = readdirSync(join(folder, 'solutions/.readable'));
   expect(stages.map(({ name }) => name).filter((name) => !copies.includes(name))).toEqual(locked);
   expect(formatStarterReaders(course)).toContain(line);

@@ -4,9 +4,10 @@ import { dirname, join, relative } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';
 import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/system/paths';
+import type { Course } from '@weekend/workshop/marks/course';
 import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
-import { readableReferences } from '../unlock/solution-lock.ts';
+import { locksSolutions, readableReferences } from '../unlock/solution-lock.ts';
 import { fieldFile, hideField } from './hide-field.ts';
 import { listSolutionFiles, withImports } from './required-files.ts';
 
@@ -29,13 +30,13 @@ export async function sealReferences(targetFolder: string): Promise<void> {
   for (const file of listSolutionFiles()) await sealFile(file, join(targetFolder, relative(root, file)));
 }
 
-/** Adds the reference solutions with their comments and checkpoints, which `weekend unlock` opens without a key. Leaves out `locked`. */
-export function addReadableReferences(targetFolder: string, locked: readonly Stage[]): void {
+/** Adds the reference solutions with their comments and checkpoints, which `weekend unlock` opens without a key. Adds none if the course locks them. */
+export function addReadableReferences(targetFolder: string, course: Course | undefined): void {
   const folder = join(targetFolder, readableReferences);
   mkdirSync(folder);
   writeFileSync(join(folder, '.gitignore'), '*\n');
-  for (const stage of stages.filter((each) => !locked.includes(each)))
-    writeFileSync(join(folder, stage.name), seal(packSolution(stage), key));
+  if (locksSolutions(course)) return;
+  for (const stage of stages) writeFileSync(join(folder, stage.name), seal(packSolution(stage), key));
 }
 
 /** Returns the files that `unlock` writes, as JSON. The reference is the last, so that an interrupted `unlock` can be repeated. */

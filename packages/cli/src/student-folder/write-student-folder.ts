@@ -11,10 +11,10 @@ import { t } from '@weekend/messages/t';
 import { root } from '@weekend/system/paths';
 import { pagesOf } from '@weekend/workbench/pages';
 import { findPublicFiles, formatPaths, type IsPublic, requirePublic } from '@weekend/workshop/files/public-files';
-import { listLockedStages } from '@weekend/workshop/marks/counted';
 import { type Course, courseFileName, loadCourse } from '@weekend/workshop/marks/course';
 import { stages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
+import { locksSolutions } from '../unlock/solution-lock.ts';
 import { CourseCopy } from './copy-folder.ts';
 import { copyPackages } from './copy-packages.ts';
 import { withCourse } from './course-readme.ts';
@@ -63,16 +63,14 @@ export async function writeStudentFolder(
   cpSync(await pagesOf(root, printLine), join(targetFolder, 'packages/workbench/dist'), { recursive: true });
   await sealSuites(targetFolder);
   await sealReferences(targetFolder);
-  addReadableReferences(targetFolder, listLockedStages(course));
+  addReadableReferences(targetFolder, course);
   writeManifests(targetFolder, packages);
   removeDeadLinks(targetFolder);
 }
 
 /** Returns the lines that say who can read the solutions in a starter of this course. */
-export function formatStarterReaders(course: Course | undefined): string {
-  const numbers = listLockedStages(course).map(({ number }) => number);
-  return numbers.length > 0 ? t('readers-of-course', { stages: numbers.join(', ') }) : t('readers-of-starter');
-}
+export const formatStarterReaders = (course: Course | undefined): string =>
+  t(locksSolutions(course) ? 'readers-of-course' : 'readers-of-starter');
 
 /** Writes the rules for students, their stages into the READMEs, and the request to coding assistants if the course has one. */
 export function writeCourseFiles(targetFolder: string, course: Course | undefined): void {

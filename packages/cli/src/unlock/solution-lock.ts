@@ -5,8 +5,7 @@ import { isSealed } from '@weekend/sealed/file';
 import { UserError } from '@weekend/system/errors';
 import { readTextIfExists } from '@weekend/system/files/atomic-file';
 import { root } from '@weekend/system/paths';
-import { listLockedStages } from '@weekend/workshop/marks/counted';
-import { findFolderCourse, readCourseText } from '@weekend/workshop/marks/course';
+import { type Course, findFolderCourse, readCourseText } from '@weekend/workshop/marks/course';
 import { parseCourse } from '@weekend/workshop/marks/parse-course';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 
@@ -23,7 +22,7 @@ type Lock = 'open' | 'key' | 'course' | 'no-copy' | 'confirmation';
 export function findLock(stage: Stage): Lock {
   if (!isLocked(stage)) return 'open';
   if (existsSync(join(root, sealedReferences))) return 'key';
-  if (isLockedByCourse(stage)) return 'course';
+  if (isLockedByCourse()) return 'course';
   return existsSync(readableFile(stage)) ? 'confirmation' : 'no-copy';
 }
 
@@ -40,10 +39,13 @@ export function canOfferSolution(stage: Stage, openable: readonly ('confirmation
 
 export const isLocked = (stage: Stage): boolean => !isReadable(referenceFile(stage));
 
+/** Returns whether a starter of this course opens no solution. A stage that does not count can be part of a later assignment. */
+export const locksSolutions = (course: Course | undefined): boolean => course !== undefined && !course.allowsUnlock;
+
 /** Reads the folder's own course each time, because an update can bring readable solutions from a release without this course. */
-export function isLockedByCourse(stage: Stage): boolean {
+export function isLockedByCourse(): boolean {
   const file = findFolderCourse();
-  return file !== undefined && listLockedStages(parseCourse(readCourseText(file), file)).includes(stage);
+  return file !== undefined && locksSolutions(parseCourse(readCourseText(file), file));
 }
 
 export const readableFile = ({ name }: Stage): string => join(root, readableReferences, name);

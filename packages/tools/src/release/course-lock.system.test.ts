@@ -1,5 +1,5 @@
 /**
- * Tests that a starter's own `course.yaml` locks the solutions of the stages that count. This starter has readable copies of all
+ * Tests that a starter's own `course.yaml` locks all solutions. This starter has readable copies of all
  * solutions, as after an update from a release without the course.
  */
 import { spawnSync } from 'node:child_process';
@@ -43,11 +43,11 @@ const listReadable = (): string[] =>
     (path) => !readFileSync(join(folder, path), 'utf8').startsWith('weekend-sealed:'),
   );
 
-test('`unlock` and `diff` refuse a stage that counts, also beside another course.yaml, and open an extra', () => {
+test('`unlock` and `diff` refuse a stage that counts and an extra, also beside another course.yaml', () => {
   write('docs/course.yaml', 'unlock: true');
-  expect(weekend('unlock election --yes', join(folder, 'docs'))).toMatch(/counts in your course.*exit 2/);
-  expect(weekend('diff election --against reference')).toMatch(/counts in your course.*exit 2/);
-  expect(weekend('unlock kv-store --yes')).toMatch(/^Decrypted.*exit 0/);
+  expect(weekend('unlock election --yes', join(folder, 'docs'))).toMatch(/keeps all solutions locked.*exit 2/);
+  expect(weekend('diff election --against reference')).toMatch(/keeps all solutions locked.*exit 2/);
+  expect(weekend('unlock kv-store --yes')).toMatch(/keeps all solutions locked.*exit 2/);
   expect(listReadable()).toEqual([]);
 });
 
@@ -63,15 +63,15 @@ test('the last hint offers the comparison only if it can open, and `catch-up` st
   expect(listReadable()).toContain(reference);
 });
 
-test('the workbench offers the comparison only for an extra, and refuses a request for a stage that counts', () => {
+test('the workbench offers no comparison, and refuses a request for one', () => {
   const script = `await import('./packages/sealed/src/register.ts');
     const backend = (await import('./packages/cli/src/workbench/workbench-backend.ts')).createWorkbenchBackend();
-    console.log(backend.stages().filter((card) => !card.canCompare).map((card) => card.stage).join());
-    console.log(backend.hint('election', 'majority', 0).hasReference, backend.compare('kv-store').lock);
+    console.log(backend.stages().some((card) => card.canCompare));
+    console.log(backend.hint('election', 'majority', 0).hasReference);
     for (const call of [backend.compare, backend.unlock])
-      await (async () => call('election'))().catch(({ message }) => console.log(message));`;
+      await (async () => call('kv-store'))().catch(({ message }) => console.log(message));`;
   expect(node(['--input-type=module', '-e', script])).toMatch(
-    /^election false confirmation (Cannot open [^.]*counts in your course[^C]*){2}exit 0/,
+    /^false false (Cannot open [^.]*keeps all solutions locked[^C]*){2}exit 0/,
   );
 });
 

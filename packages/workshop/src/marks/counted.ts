@@ -27,10 +27,6 @@ export function findCounted(stage: Stage, course: Course = defaultCourse()): Cou
 export const courseStages = (course?: Course): Stage[] =>
   stages.filter((stage) => findCounted(stage, course).role !== 'extra');
 
-/** Returns the stages whose solutions a starter of this course does not open. */
-export const listLockedStages = (course: Course | undefined): Stage[] =>
-  course && !course.allowsUnlock ? courseStages(course) : [];
-
 /** Returns the rules for these stages if there is no course: each stage gives up to 100. */
 export const defaultCourse = (counted: readonly Stage[] = mainPathStages, isMainPathOnly = true): Course => ({
   file: '',
