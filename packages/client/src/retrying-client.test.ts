@@ -176,16 +176,6 @@ test('a closed client rejects further requests at once, and starts no timer', as
   expect([sent, vi.getTimerCount()]).toEqual([[], 0]);
 });
 
-test('the client remembers the highest index of its results', async () => {
-  const { asker: client, last } = createClient();
-  for (const index of [7, 3]) {
-    const result = client.write(write, 1_000);
-    client.onReply({ kind: 'Reply', id: last().request.id, answer: { kind: 'written', done: true, index } });
-    await result;
-  }
-  expect(client.highestIndex).toBe(7);
-});
-
 test('a first write that is too old gets a newer index, unless it may have been applied', async () => {
   const { asker: client, carrier: connection, sent, last } = createClient();
   const tooOld = (index: number) =>

@@ -20,7 +20,7 @@ function startNode() {
     if (ask.kind === 'transaction' && name === 'readLocks') expect(isLockRead(ask)).toBe(true);
     return JSON.stringify(ask).includes('stuck') ? new Promise(() => {}) : { index: 5 };
   };
-  const store = { read: respond('read'), readLocks: respond('readLocks'), lock: respond('lock'), highestIndex: 4 };
+  const store = { read: respond('read'), readLocks: respond('readLocks'), lock: respond('lock') };
   const reads = new SharedReads(store as unknown as RetryingClient, 1_000);
   const state: State = { ...bootedState('n1', [], {}), lastApplied: 4, hasCaughtUp: true };
   const sizes = { large: maxBytesInProgress, medium: smallSize, small: smallSize - 1 };
@@ -36,7 +36,7 @@ function startNode() {
     await vi.advanceTimersByTimeAsync(100);
     return requests.splice(0);
   };
-  return { reads, state, store, sent };
+  return { reads, state, sent };
 }
 
 const get = (key: string, mode: Read['mode'] = 'consistent'): Read => ({ kind: 'get', key, mode });
@@ -72,19 +72,22 @@ test('other reads keep their mode, equal ones share a request, and stale ones ne
   expect(await sent()).toEqual(['read stale']);
 });
 
-test('a short list skips the queue, unless the node may be behind the leader', () => {
-  const { reads, state, store } = startNode();
-  const list = (prefix: string): Read => ({ kind: 'list', prefix, mode: 'default' });
-  const names = { ...list(''), separator: '' };
-  const findSmall = () => [get('small'), get('medium'), list('m'), names, list('l')].map((read) => reads.isSmall(read));
+test('a short list skips the queue only at the leader, or if it is stale', () => {
+  const { reads, state } = startNode();
+  function findSmall(mode: Read['mode']): boolean[] {
+    const list = (prefix: string): Read => ({ kind: 'list', prefix, mode });
+    const names = { ...list(''), separator: '' };
+    return [get('small', mode), get('medium', mode), list('m'), names, list('l')].map((read) => reads.isSmall(read));
+  }
+  const findForAllModes = () => (['default', 'consistent', 'stale'] as const).map(findSmall);
   const onlyTheValue = [true, false, false, false, false];
-  expect(findSmall()).toEqual(onlyTheValue);
+  const alsoShortLists = [true, false, true, true, false];
   state.role = { kind: 'follower', leader: 'n2' };
-  expect(findSmall()).toEqual([true, false, true, true, false]);
-  store.highestIndex = 5;
-  expect(findSmall()).toEqual(onlyTheValue);
-  Object.assign(state, { lastApplied: 5, hasCaughtUp: false });
-  expect(findSmall()).toEqual(onlyTheValue);
+  expect(findForAllModes()).toEqual([onlyTheValue, onlyTheValue, alsoShortLists]);
+  state.role = { kind: 'candidate', votes: [] };
+  expect(findForAllModes()).toEqual([onlyTheValue, onlyTheValue, alsoShortLists]);
+  state.role = { kind: 'leader', nextIndex: {}, matchIndex: {} };
+  expect(findForAllModes()).toEqual([alsoShortLists, alsoShortLists, alsoShortLists]);
 });
 
 test('equal transactions share a result only if they change nothing', async () => {

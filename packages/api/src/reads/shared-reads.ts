@@ -4,7 +4,7 @@
  */
 import { type LockResult, type ReadResult, RequestFailed, type RetryingClient } from '@weekend/client/gateway';
 import { findDifference } from '@weekend/protocol';
-import { isLockRead, type LockOperation, leaderOf, type Read, type State } from '@weekend/raft';
+import { isLockRead, type LockOperation, type Read, type State } from '@weekend/raft';
 import { largeSize, maxBytesInProgress, shortListSize, smallSize } from '../limits.ts';
 import { sizeOfLockOperation, sizeOfRead } from './read-size.ts';
 import { WorkQueue } from './work-queue.ts';
@@ -35,7 +35,9 @@ export class SharedReads {
   /** Returns whether the read is so cheap that it needs no queue. */
   isSmall(read: Read): boolean {
     if (read.kind === 'get') return sizeOfRead(this.state, read) < smallSize;
-    return this.#isUpToDate() && sizeOfRead(this.state, read, shortListSize) < shortListSize;
+    // A follower can be behind. A list that it forwards to the leader can then be much longer than its own keys suggest.
+    const usesOwnKeys = read.mode === 'stale' || this.state?.role.kind === 'leader';
+    return usesOwnKeys && sizeOfRead(this.state, read, shortListSize) < shortListSize;
   }
 
   async read(given: Read): Promise<ReadResult> {
@@ -81,12 +83,6 @@ export class SharedReads {
     if (last && !findDifference(last.pairs, result.pairs, 'pairs')) return last;
     this.#last = { of, result: new WeakRef(result) };
     return result;
-  }
-
-  /** Returns false if this node may be behind the leader. Then a list can be much longer than the node's own keys suggest. */
-  #isUpToDate(): boolean {
-    const { state } = this;
-    return state?.hasCaughtUp === true && leaderOf(state) !== null && state.lastApplied >= this.#store.highestIndex;
   }
 
   #sizeOf(read: Read): number {
