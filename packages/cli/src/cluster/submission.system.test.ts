@@ -66,7 +66,7 @@ test('a half-written stage is named with its missing functions, also in a later 
   expect(started).toMatchObject({ code: 0, stderr: missing });
   expect(started.stderr).not.toContain('kv-store');
   expect((await cluster('status')).stdout.replaceAll(/\s+/g, ' ')).toContain(
-    '(not finished in the hand-in: 03; chosen: 05',
+    '(not finished in the submission: 03; chosen: 05',
   );
 });
 
