@@ -1,4 +1,16 @@
-/** Figure 2's "Rules for Servers": which event calls which of your handlers. */
+/**
+ * Figure 2's "Rules for Servers": which event calls which of your handlers.
+ *
+ * The handlers decide, and this file calls them in a fixed order. So a handler can rely on two things: a newer term has been adopted
+ * before it sees the message, and the entries that it commits are applied after it returns, once and in the order of the log.
+ *
+ * For example, a candidate of term 3 receives an AppendEntries of term 4:
+ *
+ *     onNewerTerm       stage 03: it becomes a follower of term 4
+ *     onLeaderHeard     stage 03: it notes the leader, and restarts its election timer
+ *     onAppendEntries   stage 04: it stores the entries, and raises commitIndex from 5 to 7
+ *     apply, apply      stage 05: it applies entries 6 and 7
+ */
 import { replyAddress } from './kv/key-names.ts';
 import { noticeRole, proposing, type Rules } from './rules.ts';
 import { electionTimeout, heartbeatInterval } from './timing.ts';

@@ -1,10 +1,14 @@
 /**
  * Runs a node's handlers, one after the other, and ensures that saves come before sends.
  *
- * One call of a handler is a turn. Turns form groups, and all turns of a group share one save. The messages of a group
- * leave when this save is durable, and after the messages of earlier groups, because they can depend on them. While the
- * disk is busy, the next turns run. Only messages that the protocol's `EarlySends` allows leave before the save is
- * durable.
+ * One call of a handler is a turn. Turns form groups, and all turns of a group share one save. The messages of a group leave when
+ * this save is durable, and after the messages of earlier groups, because they can depend on them. While the disk is busy, the next
+ * turns run. For example, on a follower:
+ *
+ *     group 1   stores entries 7 and 8, replies twice   both replies wait for one sync
+ *     group 2   replies to a heartbeat, saves nothing   this reply waits for group 1, because it can confirm entry 8
+ *
+ * Only the messages that the protocol's `EarlySends` allows, and those of `keepAlive`, leave before the save is durable.
  */
 import type { OpenedLog, Saved } from '@weekend/log-store';
 import {
