@@ -9,8 +9,8 @@ const newEnough = major > wanted[0] || (major === wanted[0] && minor >= wanted[1
 
 if (!newEnough)
   fail(
-    `Cannot run Raft Weekend: this is Node ${process.versions.node}. Expected: ${wanted.join('.')} or newer. ` +
+    `Cannot run Raft Weekend: ${process.execPath} is Node ${process.versions.node}. Expected: ${wanted.join('.')} or newer. ` +
       'Install a newer version from https://nodejs.org and try again.',
-    `Raft Weekend を実行できません：この Node は ${process.versions.node} で、${wanted.join('.')} 以降が必要です。` +
+    `Raft Weekend を実行できません：${process.execPath} は Node ${process.versions.node} で、${wanted.join('.')} 以降が必要です。` +
       'https://nodejs.org から新しいものをインストールして、もう一度実行してください。',
   );
