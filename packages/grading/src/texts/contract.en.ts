@@ -21,7 +21,7 @@ export const contract = {
     expected:
       'the state, saved data and messages contain only plain data: objects, arrays, strings, finite numbers, booleans and null.',
     rule: 'State and messages are plain data',
-    hint: 'Print this value. If it is `NaN`, look for a calculation with `undefined`. If it is a `Set` or a `Map`, use an array or an object.',
+    hint: 'What is this value? If it is `NaN`, look for a calculation with `undefined`. If it is a `Set` or a `Map`, use an array or an object.',
   }),
   'array-hole': ({ path }: { path: string }) => ({
     found: `Your code left a hole in an array: \`${path}\` is undefined.`,
@@ -64,7 +64,7 @@ export const contract = {
     found: 'The receiver of a message was not the name of one node.',
     expected: '`world.send(receiver, message)`. To reach several nodes, call it once for each.',
     rule: 'Each message has one receiver',
-    hint: 'Print each receiver that your code passes or returns. A reply goes to the sender.',
+    hint: 'Which receivers does your code pass or return? A reply goes to the sender.',
   }),
   /** Effects are saves, messages and timers. */
   'too-many-effects': ({ most }: { most: number }) => ({
@@ -125,8 +125,8 @@ type Thrown = { error: string; place?: string; caller?: string | undefined; rewr
 const thrownHints = {
   position: '`for … in` gives the positions in an array. Use `for … of` for its elements.',
   name: 'Check the spelling of this name. Is it imported, or declared above this line and not in another block?',
-  call: 'Print the arguments of this call with `console.log`. If they are right, print the values in the line that threw.',
-  line: 'Print the values that this line uses with `console.log`. Which one is not what you expected?',
+  call: 'Are the arguments of this call right? If so, which value in the line that threw is not what you expected?',
+  line: 'Which value in this line is not what you expected?',
 };
 
 export function classifyThrown({ error, caller }: Thrown): keyof typeof thrownHints {

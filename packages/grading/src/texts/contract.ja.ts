@@ -20,7 +20,7 @@ export const contract: MistakesTranslation<typeof en> = {
     expected:
       '状態、保存するデータ、メッセージに入れられるのは、オブジェクト、配列、文字列、有限の数値、真偽値、null だけです。',
     rule: '状態とメッセージはプレーンなデータ',
-    hint: 'この値を表示してください。`NaN` なら、`undefined` を使った計算を探してください。`Set` や `Map` なら、配列かオブジェクトにしてください。',
+    hint: 'この値は何ですか。`NaN` なら、`undefined` を使った計算を探してください。`Set` や `Map` なら、配列かオブジェクトにしてください。',
   }),
   'array-hole': ({ path }) => ({
     found: `配列に空の要素が残っています。\`${path}\` が undefined です。`,
@@ -62,7 +62,7 @@ export const contract: MistakesTranslation<typeof en> = {
     found: 'メッセージの宛先が、1 つのノードの名前になっていません。',
     expected: '`world.send(宛先, メッセージ)` の形で呼びます。複数のノードに送るには、ノードごとに呼びます。',
     rule: 'メッセージの宛先は 1 つ',
-    hint: 'コードが渡したり返したりしている宛先を表示してください。返信は送信元に送ります。',
+    hint: 'コードは、どの宛先を渡したり返したりしていますか。返信は送信元に送ります。',
   }),
   'too-many-effects': ({ most }) => ({
     found: `ハンドラーが 1 つのイベントに対して \`world\` を ${most} 回より多く呼びました。`,
@@ -116,6 +116,6 @@ export const contract: MistakesTranslation<typeof en> = {
 const thrownHints = {
   position: '`for … in` は配列の位置を返します。要素を得るには `for … of` を使ってください。',
   name: 'この名前のつづりを確認してください。インポートしていますか。または、別のブロックの中ではなく、この行より上で宣言していますか。',
-  call: 'この呼び出しの引数を `console.log` で表示してください。正しければ、例外を投げた行の値を表示してください。',
-  line: 'この行で使う値を `console.log` で表示してください。予想と違う値はどれですか。',
+  call: 'この呼び出しの引数は、正しいですか。正しいなら、例外を投げた行の値のうち、予想と違うものはどれですか。',
+  line: 'この行で使う値のうち、予想と違うものはどれですか。',
 };

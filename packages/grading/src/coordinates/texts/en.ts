@@ -81,7 +81,7 @@ export const en = {
       title: 'The estimates between 20 cloud regions become accurate',
       rule: 'Vivaldi: the estimates fit the measured times',
       hints: [
-        'This test repeats `onRoundTrip` many times. Print your estimate for one pair after each ping. Does it approach the measured time, jump, or stay the same?',
+        'This test repeats `onRoundTrip` many times. Follow your estimate for one pair from ping to ping. Does it approach the measured time, jump, or stay the same?',
         'If the moves are too large, each ping undoes the fit to the other members. If they are too small, the members do not reach their places in time.',
         'Multiply the force by both 0.25 and the weight. Store the new position and the new error in `state.own` after each round trip.',
       ],

@@ -4,7 +4,7 @@ import type { mistakes as en } from './mistakes.en.ts';
 import { both, type Call, type PositionCause, type WrongStep } from './values.ts';
 
 const positionHints: Record<PositionCause, string> = {
-  unknown: '位置の差、その長さ、返す位置を表示して、ステップ 2 の例題と比べてください。',
+  unknown: '位置の差、その長さ、返す位置は、どんな値ですか。ステップ 2 の例題と比べてください。',
   opposite: '動く距離は合っていますが、向きが逆です。差と移動量の符号を、ステップ 2 の例題と比べてください。',
   'not-a-unit': '力は、動く距離そのものです。方向ベクトルの長さはいくつですか。',
 };
@@ -25,13 +25,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `${called(v)}2 つの誤差は ${both(v, 'error').join(' と ')} でした。新しい座標の \`${v.field}\` は ${v.value} です。`,
     expected: '新しい座標は 8 次元で、値はすべて有限の数です。',
     hint: /NaN|Infinity/.test(v.value)
-      ? '計算した数を順に表示して、最初に有限でなくなるものを探してください。0 で割ると NaN や Infinity になります。配列全体や、配列にない要素を使った計算も NaN になります。'
+      ? '計算の途中で、最初に有限でなくなる数はどれですか。0 で割ると NaN や Infinity になります。配列全体や、配列にない要素を使った計算も NaN になります。'
       : '関数は、元の座標のすべてのフィールドを持つ座標を返していますか。',
   }),
   'wrong-distance': (v) => ({
     found: `${called(v)}高さは ${both(v, 'height').join(' と ')}、補正値は ${both(v, 'adjustment').join(' と ')} です。戻り値は ${v.result} でした。`,
     expected: `${v.expected} を返します。位置の間の直線距離 ${v.gap} に、両方の高さ${v.isNegative ? 'を足します。補正値は、足すと合計が 0 以下になるので足しません' : 'と補正値を足します'}。`,
-    hint: `直線距離と合計を表示してください。合計には、両方の高さと両方の補正値が入っていますか。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
+    hint: `直線距離は、レポートの値と同じですか。合計には、両方の高さと両方の補正値が入っていますか。合計が 0 ${v.isNegative ? '以下の' : 'より大きい'}とき、何を返していますか。`,
   }),
   'wrong-position': (v) => ({
     found: `${called(v)}返された位置は ${v.result} でした。`,
@@ -64,7 +64,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       ? `${v.expected} です。課題の式では ${v.formula} です。`
       : `${v.expected} です。${v.formula ? `高さは \`minHeight\`（0.01 ms）より低くしません。式だけでは ${v.formula} となり、低すぎます` : '位置が同じときは、高さを変えません'}。`,
     hint: v.formula
-      ? '高さの式に使う数を表示してください。その結果を、`minHeight` 以上にして返していますか。'
+      ? '高さの式には、どんな値が入っていますか。その結果を、`minHeight` 以上にして返していますか。'
       : '高さを変えているのはどの行ですか。',
   }),
   'wrong-move': (v) => ({
@@ -76,27 +76,27 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint:
       v.result === v.own
         ? '`onRoundTrip` は、0 でない力で `applyForce` を呼ぶところまで進みますか。その結果を `state.own` に保存していますか。'
-        : 'これは最初の ping です。`time` と `estimate` は、レポートの値と同じですか。同じなら、重みと `applyForce` の引数を表示して、ステップ 4 の例と比べてください。',
+        : 'これは最初の ping です。`time` と `estimate` は、レポートの値と同じですか。同じなら、重みと `applyForce` の引数はどんな値ですか。ステップ 4 の例と比べてください。',
   }),
   'wrong-error': (v) => ({
     found: `${measured(v)}\`onRoundTrip\` の後、n1 の誤差は ${v.result} です。`,
     expected: `誤差は ${v.expected} です。重みは ${v.weight} で、誤差の式の結果は ${v.unlimited} です。上限は \`maxError\` です。`,
-    hint: '相対誤差、重み、`onRoundTrip` の最後の `state.own.error` を表示して、ステップ 4 の手順 2 と 3 と比べてください。`estimate` と `time` は、力の計算と同じ値を使います。',
+    hint: '相対誤差、重み、`onRoundTrip` の最後の `state.own.error` は、どんな値ですか。ステップ 4 の手順 2 と 3 と比べてください。`estimate` と `time` は、力の計算と同じ値を使います。',
   }),
   'invalid-stored': ({ field, value }) => ({
     found: `テストは、\`${field}\` が ${value} の不正な測定で \`onRoundTrip\` を呼びました。コードは \`state\` を変えました。`,
     expected: `この測定は無視して、\`state\` を変えません。${field === 'seconds' ? '時間は 0 から 10 秒までです' : '座標は 8 次元で、値はすべて有限の数です'}。不正な値は、ほかのメンバーにも広がることがあります。`,
-    hint: `この値について、\`${field}\` の検査の結果を表示してください。その後、\`onRoundTrip\` は \`state\` を変える前に戻っていますか。`,
+    hint: `\`${field}\` を検査していますか。この値では、その結果はどうなりますか。その後、\`onRoundTrip\` は \`state\` を変える前に戻っていますか。`,
   }),
   'valid-ignored': ({ time }) => ({
     found: `${time} の往復で、座標が変わりませんでした。`,
     expected: '0 から 10 秒までの時間はありえるので、座標が動きます。',
-    hint: 'この時間について、それぞれの検査の結果を表示してください。0 も 10 も有効です。',
+    hint: 'この時間について、それぞれの検査の結果はどうなりますか。0 も 10 も有効です。',
   }),
   'wrong-median': ({ name, times, result, expected }) => ({
     found: `メンバー ${name} への最近の ping は、順に ${times} でした。その後の \`onRoundTrip\` の移動は、時間 ${result} に相当します。`,
     expected: `${expected} を使います。${times.includes(',') ? '1 回だけの外れた ping は無視し、経路の変化には従います。' : `${name} の時間はこれだけで、ほかのメンバーの時間は使いません。`}${times.split(',').length > 3 ? '課題で残すのは 3 回分ですが、あなたのコードはそれより多く使っているので、5 回分で比べます。' : ''}`,
-    hint: `\`state.latencies.${name}\` と、力の計算に使う時間を表示してください。保存したリストは、レポートと同じで古い順ですか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
+    hint: `\`state.latencies.${name}\` は、レポートと同じで古い順ですか。力の計算には、どの時間を使っていますか。あなたの選び方は、ステップ 6 の A から C のすべてに合いますか。`,
   }),
   'too-many-times': ({ name, count }) => ({
     found: `\`state.latencies\` には、${name} の時間が ${count} 個あります。`,
@@ -106,11 +106,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-adjustment': ({ count, sum, result, expected, padded }) => ({
     found: `ping ごとに、ステップ 6 の \`time\` から補正値を含まない新しい距離を引いた値がサンプルになります。最後の ${count} 個の合計は ${sum} です。\`onRoundTrip\` は補正値を ${result} にしました。`,
     expected: `サンプルの平均の半分、${expected} です。${padded ? `20 個に足りない分を 0 と数えるなら、${padded} も正しい値です。` : ''}`,
-    hint: '`state.adjustmentSamples` を表示してください。合計がレポートの値と違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
+    hint: '`state.adjustmentSamples` には、どんな値が入っていますか。合計がレポートの値と違っていればステップ 7 の手順 1 と 2 を、合っていれば手順 3 を確かめてください。',
   }),
   'wrong-map': ({ rounds, error, largest }) => ({
     found: `クラウドの 20 のリージョンのメンバーが、それぞれ ${rounds} 回 ping を送りました。推定を実際の往復時間と比べると、半数が ${error}% 以上ずれていました。`,
     expected: `半数の推定のずれが ${largest}% 以下になります。`,
-    hint: '`onRoundTrip` で力を表示し、動きが小さすぎたり大きすぎたりしないか確かめてください。',
+    hint: '`onRoundTrip` の力は、どんな値ですか。動きが小さすぎたり大きすぎたりしませんか。',
   }),
 };

@@ -8,8 +8,8 @@ type Pinged = Values<'node' | 'from', 'sequence' | 'acks'> & { hasLeft?: boolean
 
 const liveTarget = 'Is each possible target in `liveMembers(state)`, as that list is now?';
 
-const printRound =
-  'Print `state.probeOrder` in each period. Does it lose exactly the target, and the members that are neither alive nor suspect? Do you fill it only when it is empty, with all live members?';
+const roundHint =
+  'In each period, does `state.probeOrder` lose exactly the target, and the members that are neither alive nor suspect? Do you fill it only when it is empty, with all live members?';
 
 export const probeMistakes = {
   'ping-without-ack': ({ node, from, sequence, acks }: Pinged) => ({
@@ -122,7 +122,7 @@ export const probeMistakes = {
     expected: `${node} sends ${requester} an ack with the number ${expected}, because ${requester} waits for this number.`,
     hint:
       sent === null
-        ? 'Print `state.relays` and the ack’s number in `onAck`. Is the request there, with this number? Does `onAck` look for it, whatever `state.probe` is?'
+        ? 'When `onAck` runs, is the request in `state.relays`, with the ack’s number? Does `onAck` look for it, whatever `state.probe` is?'
         : 'Do you forward the ack with the `requesterSequence` of this request?',
   }),
   'accused-for-another': ({ node, requester, target, status }: Relayed & { status: string }) => ({
@@ -138,13 +138,13 @@ export const probeMistakes = {
   'left-out': ({ node, member, periods, longest }: Values<'node' | 'member', 'periods' | 'longest'>) => ({
     found: `${member} is a live member. But ${node} did not ping ${member} for ${periods} periods in a row.`,
     expected: `${node} pings ${member} once in every round. In this test, that means at least once in ${longest} periods. Otherwise, its crash can stay unnoticed for a long time.`,
-    hint: printRound,
+    hint: roundHint,
     suspect: 'onProbe',
   }),
   'incomplete-round': ({ node, targets }: { node: string; targets: string[] }) => ({
     found: `In one round, ${node} probed ${targets.join(', ')}.`,
     expected: `each of the ${targets.length} other members once, including suspects. Otherwise, a crash can stay unnoticed for a long time.`,
-    hint: printRound,
+    hint: roundHint,
     suspect: 'onProbe',
   }),
   'same-order': ({ members, targets }: { members: number; targets: number }) => ({

@@ -4,8 +4,8 @@ import type { probeMistakes as en } from './probes.en.ts';
 
 const liveTarget = '相手の候補は、どれも今の `liveMembers(state)` に入っていますか。';
 
-const printRound =
-  '周期ごとに `state.probeOrder` を表示してください。今回の相手と、alive でも suspect でもないメンバーを、過不足なく取り除いていますか。空のときに限って、動いているメンバー全員を入れ直していますか。';
+const roundHint =
+  '周期ごとに、`state.probeOrder` から今回の相手と、alive でも suspect でもないメンバーを、過不足なく取り除いていますか。空のときに限って、動いているメンバー全員を入れ直していますか。';
 
 export const probeMistakes: MistakesTranslation<typeof en> = {
   'ping-without-ack': ({ node, from, sequence, acks }) => ({
@@ -109,7 +109,7 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
     expected: `${requester} に ack ${expected} を送ります。頼まれたときの番号です。`,
     hint:
       sent === null
-        ? '`onAck` で、`state.relays` と ack の番号を表示してください。この依頼は、その番号で入っていますか。`onAck` は、`state.probe` の値にかかわらず依頼を探していますか。'
+        ? '`onAck` の時点で、この依頼は ack の番号で `state.relays` に入っていますか。`onAck` は、`state.probe` の値にかかわらず依頼を探していますか。'
         : 'この依頼の `requesterSequence` を付けて、ack を転送していますか。',
   }),
   'accused-for-another': ({ node, requester, target, status }) => ({
@@ -125,12 +125,12 @@ export const probeMistakes: MistakesTranslation<typeof en> = {
   'left-out': ({ node, member, periods, longest }) => ({
     found: `${node} は、${periods} 周期の間 ${member} を調べていません。`,
     expected: `${member} をラウンドごとに 1 回調べます。このテストでは、${longest} 周期に 1 回以上です。そうしないと、そのクラッシュが長い間見つからないことがあります。`,
-    hint: printRound,
+    hint: roundHint,
   }),
   'incomplete-round': ({ node, targets }) => ({
     found: `${node} が 1 ラウンドで調べた相手は ${targets.join('、')} です。`,
     expected: `\`suspect\` も含め、ほかの ${targets.length} つのメンバーを 1 回ずつ調べます。そうしないと、クラッシュに長い間気づかないことがあります。`,
-    hint: printRound,
+    hint: roundHint,
   }),
   'same-order': ({ members, targets }) => ({
     found: `${members} 個のメンバーのほとんどが、どの周期でも同じ相手に ping を送りました。1 周期の相手は、平均 ${targets} 種類だけでした。`,

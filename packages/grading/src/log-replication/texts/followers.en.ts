@@ -29,7 +29,7 @@ export const followers = {
     hint:
       reply === 'none'
         ? noReplyHint
-        : 'Print the values that `onAppendEntries` compares. Why is `success` false in its reply?',
+        : 'Which values does `onAppendEntries` compare? Why is `success` false in its reply?',
     hintsOf: 'consistency-check',
     instead: `${node} accepts`,
   }),

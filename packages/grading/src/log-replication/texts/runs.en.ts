@@ -21,7 +21,7 @@ export const runs = {
     found: `A client sent a command, and the network worked for ${heartbeats} heartbeats. But ${applied.length === 0 ? 'no node' : `only ${list(applied)}`} applied the whole log. ${states(nodes)}`,
     expected: 'all nodes commit and apply the whole log of a stable leader.',
     rule: liveness,
-    hint: 'Print `nextIndex`, `matchIndex` and `commitIndex` on the leader. Which of them stops rising?',
+    hint: 'Which of `nextIndex`, `matchIndex` and `commitIndex` stops rising on the leader?',
   }),
   'too-many-entries': ({ size, entries, most }: { size: number; entries: number; most: number }) => ({
     found:

@@ -21,7 +21,7 @@ export const runs: MistakesTranslation<typeof en> = {
     found: `ハートビート ${heartbeats} 回の間ネットワークは正常で、クライアントのコマンドも届きました。しかし、ログ全体を適用したのは${applied.length === 0 ? ' 0 台' : ` ${list(applied)} だけ`}です（${states(nodes)}）。`,
     expected: '安定したリーダーのログ全体を、すべてのノードがコミットして適用します。',
     rule: liveness,
-    hint: 'リーダーで `nextIndex`、`matchIndex`、`commitIndex` を表示してください。増えなくなるのはどれですか。',
+    hint: 'リーダーの `nextIndex`、`matchIndex`、`commitIndex` のうち、増えなくなるのはどれですか。',
   }),
   'too-many-entries': ({ size, entries, most }) => ({
     found: `${size} ノードのリーダーは、${most === 0 ? 'すべてのフォロワーにログ全体が届いた後で' : '重複を含めて'} ${entries} 個のエントリを送りました。`,

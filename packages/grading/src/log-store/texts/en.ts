@@ -65,7 +65,7 @@ export const en = {
       rule: 'Step 5: `open` restores a whole save or none of it',
       hints: [
         'This test tears no record, but a crash can lose the last writes. Does `open` apply each record that is left?',
-        'A save survives as a whole if it is in one record, and `open` accepts that record. Print the stored checksum, and the one that you compare it with. For a complete record, they must be equal.',
+        'A save survives as a whole if it is in one record, and `open` accepts that record. Look at the stored checksum, and at the one that you compare it with. For a complete record, they must be equal.',
         'Keep each save in one record, and run one batch at a time. When you write and when you read, calculate the checksum from the same text, and pad it to eight digits. Decode only the text after these digits.',
       ],
     },

@@ -1,7 +1,7 @@
 /** The messages about mistakes in stage 06, in English. They count saves from 1, as the list of events does. */
 import type { MistakeTexts } from '../../texts/texts.ts';
 
-const printRecords = 'Print each key and value that `save` writes, and each change that `open` applies.';
+const compareRecords = 'Compare the keys and values that `save` writes with the changes that `open` applies.';
 
 /** What a scenario did before `open` returned wrong data. */
 const topics = {
@@ -24,7 +24,7 @@ const topics = {
   },
   restarts: {
     situation: 'The test saved data and restarted the process.',
-    hint: 'Does `open` skip a record? If so, print the values that its condition compares.',
+    hint: 'Does `open` skip a record? If so, which values does its condition compare?',
   },
   recovered: {
     situation: 'After a crash or a disk error, the test opened the log and saved once more. Then the power failed.',
@@ -83,9 +83,9 @@ const overwrote = (key: string): string =>
   `After a restart, your code wrote the key "${key}" again. This overwrote a record of the earlier process. The next`;
 
 const openHints = {
-  json: 'Print each text that `open` decodes. Is it the result of exactly one `encode`, with nothing before or after it?',
+  json: 'Is each text that `open` decodes the result of exactly one `encode`, with nothing before or after it?',
   list: 'Does each save use up its key before its first `await`? Does `open` apply each record once, in order?',
-  own: 'Print the values in the condition that throws. `open` must ignore a torn last record. Does your code skip a key, or write after a torn record or a failed batch?',
+  own: 'Which line throws this error, and with which values? `open` must ignore a torn last record. Does your code skip a key, or write after a torn record or a failed batch?',
 };
 
 /** Returns what threw the error. A stored grade can contain the older message of `applyChanges`, "Cannot save the tail". */
@@ -122,7 +122,7 @@ export const mistakes = {
   'save-failed': ({ save, error }: { save: number; error: string }) => ({
     found: `Save ${save} failed with the error "${error}". But the store had reported no error.`,
     expected: `save ${save} resolves.`,
-    hint: 'Which line throws this error? Print the values in its condition.',
+    hint: 'Which line throws this error, and with which values?',
   }),
   'argument-changed': () => ({
     found: '`save` changes the object that it receives as its argument.',
@@ -184,7 +184,7 @@ export const mistakes = {
       expected: `${expectedData(values)}, ${reason}.`,
       hint: values.overwritten
         ? 'Does `open` count every record, so that the next save gets the first free key?'
-        : `${values.topic === 'empty' ? '' : `${printRecords} `}${hint}`,
+        : `${values.topic === 'empty' ? '' : `${compareRecords} `}${hint}`,
       suspect: /^(order|busy|copy|reused|result|closed)$/.test(values.topic) ? 'save' : 'open',
     };
   },
@@ -199,7 +199,7 @@ export const mistakes = {
     expected: `${expectedData(values)}, as after save ${values.save}. Once a save has resolved, its data must survive every crash.${values.path.includes('votedFor') ? ' Otherwise, a crash can erase a vote, so the node can vote again, and the term can have two leaders.' : ''}`,
     ...(values.wasSynced
       ? {
-          hint: `${printRecords} Is save ${values.save} still in the store after the crash? If so, why does \`open\` not return it?`,
+          hint: `${compareRecords} Is save ${values.save} still in the store after the crash? If so, why does \`open\` not return it?`,
         }
       : {
           hint: 'Does the batch that writes this save have `{ sync: true }` as its second argument? Does `save` always wait for that batch?',
@@ -209,7 +209,7 @@ export const mistakes = {
   'incomplete-saves': ({ restored, possible }: { restored: string; possible: readonly SavedState[] }) => ({
     found: `The process crashed while your code was saving. After the restart, \`open\` returned ${restored}. This data is not the result of complete saves.`,
     expected: `\`open\` returns ${possible.map(({ save, data }) => `${data} (the data ${save === 0 ? 'before save 1' : `after save ${save}`})`).join(' or ')}. A crash may lose the newest saves, but never only a part of a save.`,
-    hint: `${printRecords} Which save is missing, or only partly there? A crash can keep some of the writes that are not synced, and lose the others.`,
+    hint: `${compareRecords} Which save is missing, or only partly there? A crash can keep some of the writes that are not synced, and lose the others.`,
   }),
   'returned-data-changed': ({ path }: { path: string }) => ({
     found: `\`open\` returned the object \`saved\`. During a later save, your code changed \`${path}\` in this object.`,
@@ -262,7 +262,7 @@ export const mistakes = {
   'save-postponed': ({ save, later }: { save: number; later: number }) => ({
     found: `The test began save ${save}, and then ${later} more saves. The disk was working all this time. But save ${save} had still not resolved.`,
     expected: `save ${save} resolves as soon as its own data is synced. It must not wait for later saves.`,
-    hint: 'Print when the batch of this save ends, and when the save resolves. What does it wait for in between?',
+    hint: 'After the batch of this save has ended, what does the save wait for before it resolves?',
   }),
   'writes-too-much': ({ saves, size, length, written, most }: WriteCost) => ({
     found: `The log had ${length} entries. Then the test made ${saves} small saves, with ${size} characters in total. For these saves, your code wrote ${written} characters to the store.`,

@@ -2,7 +2,7 @@
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import { type Difference, type mistakes as en, openError, type SavePattern } from './mistakes.en.ts';
 
-const printRecords = '`save` が書くキーと値、`open` が適用する変更を、すべて表示してください。';
+const compareRecords = '`save` が書くキーと値を、`open` が適用する変更と比べてください。';
 
 const topics = {
   empty: {
@@ -24,7 +24,7 @@ const topics = {
   },
   restarts: {
     situation: 'テストは、データを保存し、プロセスを再起動しました。',
-    hint: '`open` がレコードを飛ばしていませんか。飛ばしているなら、その条件で比べている値を表示してください。',
+    hint: '`open` がレコードを飛ばしていませんか。飛ばしているなら、その条件はどんな値を比べていますか。',
   },
   recovered: {
     situation: 'クラッシュやディスクのエラーの後、テストはログを開いてもう一度保存しました。その後、停電が起きました。',
@@ -77,9 +77,9 @@ const overwrote = (key: string): string =>
   `再起動の後、あなたのコードはキー "${key}" にもう一度書き込み、前のプロセスのレコードを上書きしました。次の `;
 
 const openHints = {
-  json: '`open` がデコードする文字列を、すべて表示してください。それはちょうど 1 回の `encode` の結果で、前後に何も付いていませんか。',
+  json: '`open` がデコードする文字列は、どれもちょうど 1 回の `encode` の結果で、前後に何も付いていませんか。',
   list: 'どの save も、最初の `await` より前にキーを確保していますか。`open` は、各レコードを順に 1 回ずつ適用していますか。',
-  own: 'エラーを投げる条件の値を表示してください。途中で切れた最後のレコードは、`open` が無視しなければなりません。キーを飛ばしたり、途中で切れたレコードや失敗したバッチの後ろに書いたりしていませんか。',
+  own: 'このエラーは、どの行が、どんな値のときに投げていますか。途中で切れた最後のレコードは、`open` が無視しなければなりません。キーを飛ばしたり、途中で切れたレコードや失敗したバッチの後ろに書いたりしていませんか。',
 };
 
 export const mistakes: MistakesTranslation<typeof en> = {
@@ -113,7 +113,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'save-failed': ({ save, error }) => ({
     found: `ストアはエラーを報告していませんが、save ${save} がエラー「${error}」で失敗しました。`,
     expected: 'save は成功します。',
-    hint: 'このエラーを投げているのはどの行ですか。その条件の値を表示してください。',
+    hint: 'このエラーは、どの行が、どんな値のときに投げていますか。',
   }),
   'argument-changed': () => ({
     found: '`save` が、引数として受け取ったオブジェクトを書き換えています。',
@@ -175,7 +175,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       expected: `${expectedData(values)}${reason}。`,
       hint: values.overwritten
         ? '次の save が最初の空いているキーを使えるように、`open` はすべてのレコードを数えていますか。'
-        : `${values.topic === 'empty' ? '' : printRecords}${hint}`,
+        : `${values.topic === 'empty' ? '' : compareRecords}${hint}`,
     };
   },
   'opened-data-changed': ({ path, found, expected }) => ({
@@ -188,13 +188,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `save ${values.save} が成功しました。その後、プロセスがクラッシュして再起動しました。\`open\` は${dataWith(values.path, values.found)}を返しました。`,
     expected: `save ${values.save} の後と同じく、${expectedData(values)}成功した save のデータは、どのクラッシュの後にも残ります。${values.path.includes('votedFor') ? 'そうしないと、クラッシュで投票が消えてノードがもう一度投票でき、1 つのタームに 2 台のリーダーが生まれかねません。' : ''}`,
     hint: values.wasSynced
-      ? `${printRecords}クラッシュの後も、save ${values.save} はストアに残っていますか。残っているなら、\`open\` がそれを返さないのはなぜですか。`
+      ? `${compareRecords}クラッシュの後も、save ${values.save} はストアに残っていますか。残っているなら、\`open\` がそれを返さないのはなぜですか。`
       : 'この save を書くバッチの第 2 引数に、`{ sync: true }` を渡していますか。`save` は、必ずそのバッチを待っていますか。',
   }),
   'incomplete-saves': ({ restored, possible }) => ({
     found: `保存中にプロセスがクラッシュしました。再起動後、\`open\` は ${restored} を返しました。これは、完全な save の結果ではありません。`,
     expected: `${possible.map(({ save, data }) => `${data}（${save === 0 ? '最初の save の前' : `save ${save} の後`}）`).join('、または ')}です。クラッシュで最新の save が失われてもかまいませんが、save の一部だけが失われてはいけません。`,
-    hint: `${printRecords}欠けている save や、一部しかない save はどれですか。クラッシュでは、sync されていない書き込みの一部だけが残ることがあります。`,
+    hint: `${compareRecords}欠けている save や、一部しかない save はどれですか。クラッシュでは、sync されていない書き込みの一部だけが残ることがあります。`,
   }),
   'returned-data-changed': ({ path }) => ({
     found: `\`open\` が呼び出し元に返した \`${path}\` を、後の save が変更しました。`,
@@ -241,7 +241,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'save-postponed': ({ save, later }) => ({
     found: `ディスクが動き続け、その間にさらに ${later} 回の save が呼び出されましたが、save ${save} はまだ完了していません。`,
     expected: 'データを永続化した sync の後で完了します。後から来た save は待ちません。',
-    hint: 'この save のバッチが終わる時点と、save が成功する時点を表示してください。その間、何を待っていますか。',
+    hint: 'この save のバッチが終わってから save が成功するまでの間、何を待っていますか。',
   }),
   'writes-too-much': ({ saves, size, length, written, most }) => ({
     found: `${length} エントリのログに、合計 ${size} 文字の save を ${saves} 回行うと、ストアに ${written} 文字が書き込まれました。`,

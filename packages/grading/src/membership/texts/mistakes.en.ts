@@ -47,7 +47,7 @@ export const mistakes = {
   'not-changed': ({ node, change, member }: Change) => ({
     found: `The leader ${node} received a valid request to ${change} ${member}. Afterwards, ${member} is ${change === 'add' ? 'not a member' : 'still a member'}.`,
     expected: `${node} appends a configuration ${change === 'add' ? 'with' : 'without'} ${member}. The request has the current version, and all earlier changes are committed. Otherwise, the operator cannot replace a failed node.`,
-    hint: 'Print `canChange(state)` and your other conditions. Does one refuse this request? If not, which lists do you pass to `propose`?',
+    hint: 'Does `canChange(state)` or another condition refuse this request? If not, which lists do you pass to `propose`?',
     suspect: 'onChangeMembers',
   }),
   'others-changed': ({ node, member, others, areLearners }: Member & { others: Nodes; areLearners?: boolean }) => ({
@@ -99,7 +99,7 @@ export const mistakes = {
     hint:
       stored === 0
         ? 'Into which list does `onChangeMembers` put a new node?'
-        : 'Print `matchIndex` and `state.commitIndex` in `onLearnerProgress`. How do you compare them?',
+        : 'What are `matchIndex` and `state.commitIndex` in `onLearnerProgress`? How do you compare them?',
   }),
   'never-votes': ({ node, member }: Member) => ({
     found: `The learner ${member} confirmed the whole log of the leader ${node}. But ${node} did not move ${member} from \`learners\` to \`voters\`.`,
@@ -117,7 +117,7 @@ export const mistakes = {
     found: `${voters.includes('n1') ? '' : 'The leader n1 is not a voter. '}The voters store the log up to these entries: ${list(voters.map((name) => `${stored[name] ?? (name === 'n1' ? length : 0)} on ${name}`))}. \`majorityIndex\` returned ${found ?? 'nothing'}.`,
     expected: `\`majorityIndex\` returns ${expected}. This is the last entry that ${voters.length === 1 ? 'the only voter stores' : `at least ${Math.floor(voters.length / 2) + 1} of the ${voters.length} voters store`}.`,
     suspect: 'majorityIndex',
-    hint: 'Print the index that your code uses for each node. Does it use the indexes of exactly these voters? How many voters must store an index, and do you return the highest such index unchanged?',
+    hint: 'Does your code use the indexes of exactly these voters, and which index for each? How many voters must store an index, and do you return the highest such index unchanged?',
   }),
   'steps-down-too-early': ({ node }: Values<'node'>) => ({
     found: `The leader ${node} appended a configuration that removes ${node}. Then ${node} stepped down before a majority of the remaining voters stored this entry.`,
@@ -157,13 +157,13 @@ export const mistakes = {
   disturbed: ({ node, role, term }: Values<'node' | 'role', 'term'>) => ({
     found: `${role === 'leader' ? `${node} was the leader` : `${node} had received a heartbeat less than \`electionTimeout.min\` ago`}. A vote request of term ${term} arrived. ${node} did not ignore the request, and moved to term ${term}.`,
     expected: '`ignoresVoteRequest` returns true, because the cluster probably has a working leader.',
-    hint: `${role === 'leader' ? 'Does `ignoresVoteRequest` always return true on a leader?' : 'Print the time since `state.lastContact`. How do you compare it?'} Do not look at which node asks.`,
+    hint: `${role === 'leader' ? 'Does `ignoresVoteRequest` always return true on a leader?' : 'How much time has passed since `state.lastContact`? How do you compare it?'} Do not look at which node asks.`,
     suspect: 'ignoresVoteRequest',
   }),
   'ignores-every-request': ({ node, silence }: Values<'node', 'silence'>) => ({
     found: `${node} ${silence === 0 ? 'had never received a heartbeat' : `had received no heartbeat for ${silence} ms, which is longer than \`electionTimeout.min\``}. Then a candidate with an up-to-date log asked for a vote. ${node} ignored the request.`,
     expected: `${node} grants its vote, because the cluster may need a new leader. A follower ignores requests only shortly after a heartbeat.`,
-    hint: 'Only the role, and a heartbeat less than `electionTimeout.min` ago, may decide. Do not look at which node asks. Print the values that `ignoresVoteRequest` compares.',
+    hint: 'Only the role, and a heartbeat less than `electionTimeout.min` ago, may decide. Do not look at which node asks. Which values does `ignoresVoteRequest` compare?',
     suspect: 'ignoresVoteRequest',
   }),
   'removal-not-sent': ({ node, member }: Member) => ({

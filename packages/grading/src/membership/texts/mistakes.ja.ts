@@ -26,7 +26,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'not-changed': ({ node, change, member }) => ({
     found: `リーダーの ${node} は、${member} を${verbs[change]}する正しい依頼を受け取りました。その後も、${member} はメンバー${change === 'add' ? 'ではありません' : 'のままです'}。`,
     expected: `${member} を${verbs[change]}した構成を追加します。依頼のバージョンは最新で、前の変更はすべてコミット済みです。断ると、運用者は故障したノードを交換できません。`,
-    hint: '`canChange(state)` とほかの条件を表示してください。この依頼を断っている条件はありますか。ないなら、`propose` にどのリストを渡していますか。',
+    hint: '`canChange(state)` やほかの条件が、この依頼を断っていませんか。断っていないなら、`propose` にどのリストを渡していますか。',
   }),
   'others-changed': ({ node, member, others, areLearners }) => ({
     found: `${node} が変更するのは ${member} だけのはずですが、${list(others)} も変更しました。`,
@@ -75,7 +75,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     hint:
       stored === 0
         ? '`onChangeMembers` は、新しいノードをどのリストに入れていますか。'
-        : '`onLearnerProgress` で、`matchIndex` と `state.commitIndex` を表示してください。この 2 つをどう比べていますか。',
+        : '`onLearnerProgress` で、`matchIndex` と `state.commitIndex` はいくつですか。この 2 つをどう比べていますか。',
   }),
   'never-votes': ({ node, member }) => ({
     found: `${member} は ${node} のログをすべて保存していますが、\`learners\` から \`voters\` に移っていません。`,
@@ -90,7 +90,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'wrong-majority': ({ voters, stored, found, expected, length }) => ({
     found: `${voters.includes('n1') ? '' : 'リーダーの n1 は投票者ではありません。'}投票者が保存しているエントリの数は、${list(voters.map((name) => `${name} が ${stored[name] ?? (name === 'n1' ? length : 0)} 個`))}です。\`majorityIndex\` の戻り値は ${found ?? 'なし'} でした。`,
     expected: `${expected} を返します。投票者 ${voters.length} 台の過半数は ${Math.floor(voters.length / 2) + 1} 台で、それだけの投票者が保存している最後のエントリだからです。`,
-    hint: '各ノードについて、コードが使うインデックスを表示してください。コードは、これらの投票者のインデックスを過不足なく使っていますか。何台の投票者が保存していることを求め、それを満たす最大のインデックスをそのまま返していますか。',
+    hint: 'コードは、これらの投票者のインデックスを過不足なく使っていますか。それぞれの値はいくつですか。何台の投票者が保存していることを求め、それを満たす最大のインデックスをそのまま返していますか。',
   }),
   'steps-down-too-early': ({ node }) => ({
     found: `リーダーの ${node} は、自分を削除するエントリを追加し、それがコミットされる前に退任しました。`,
@@ -127,13 +127,13 @@ export const mistakes: MistakesTranslation<typeof en> = {
   disturbed: ({ node, role, term }) => ({
     found: `${role === 'leader' ? `${node} はリーダーです` : `${node} は \`electionTimeout.min\` 以内にハートビートを受け取っています`}。そこにターム ${term} の投票依頼が届くと、${node} はそれに従いました。`,
     expected: 'タームも含めて、依頼をすべて無視します。クラスターには、おそらく動いているリーダーがいるからです。',
-    hint: `${role === 'leader' ? '`ignoresVoteRequest` は、リーダーでは必ず true を返しますか。' : '`state.lastContact` からの経過時間を表示してください。それをどう比べていますか。'}どの候補者かによって、結果を変えてはいけません。`,
+    hint: `${role === 'leader' ? '`ignoresVoteRequest` は、リーダーでは必ず true を返しますか。' : '`state.lastContact` からの経過時間はいくつですか。それをどう比べていますか。'}どの候補者かによって、結果を変えてはいけません。`,
   }),
   'ignores-every-request': ({ node, silence }) => ({
     found: `${node} は${silence === 0 ? 'ハートビートを一度も受け取っていない' : `${silence} ミリ秒の間ハートビートを受け取っていない`}のに、当選すべき候補者の依頼を無視しました。`,
     expected:
       '投票します。新しいリーダーが必要かもしれません。フォロワーが依頼を無視するのは、ハートビートの後の `electionTimeout.min` の間だけです。',
-    hint: '判断に使ってよいのは、役割と、`electionTimeout.min` より短い時間内にハートビートがあったかどうかだけです。どの候補者かによって、結果を変えてはいけません。`ignoresVoteRequest` が比べている値を表示してください。',
+    hint: '判断に使ってよいのは、役割と、`electionTimeout.min` より短い時間内にハートビートがあったかどうかだけです。どの候補者かによって、結果を変えてはいけません。`ignoresVoteRequest` は、どんな値を比べていますか。',
   }),
   'removal-not-sent': ({ node, member }) => ({
     found: `${member} は、自分を削除するエントリにまだ返信していません。${node} は、ハートビートのときに ${member} に何も送りませんでした。`,

@@ -71,10 +71,10 @@ export const mistakes = {
     found: `\`${call}\` returned ${returned}.${mayBeObject(type, returned) && !returned.includes('Object') ? ' This report shows an object by its id.' : ''}`,
     expected: `${resultTypes[type]}.`,
     hint: /^-?(NaN|Infinity)$/.test(returned)
-      ? 'Print each number that you calculate, and find the first one that is not finite. Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
+      ? 'Which is the first number in your calculation that is not finite? Dividing by 0, such as by an empty sum, gives NaN or Infinity. Calculating with `undefined` gives NaN.'
       : mayBeObject(type, returned)
-        ? 'Print your result. Have you mixed up an id and its object?'
-        : 'Print your result before each `return`. A path without `return` gives `undefined`.',
+        ? 'What is in your result? Have you mixed up an id and its object?'
+        : 'Which `return` does this call reach, and with which value? A path without `return` gives `undefined`.',
   }),
   'changed-argument': ({ call, argument }: Values.ChangedArgument) => ({
     found: `\`${call}\` changed the data in its argument \`${argument}\`.`,
@@ -86,7 +86,7 @@ export const mistakes = {
     expected: fits
       ? `false, because the machine has too little free ${needs.cpu > free.cpu ? 'CPU' : 'memory'}.`
       : 'true, because the task needs no more than what is free.',
-    hint: 'Print both comparisons. The task fits if it needs at most what is free, of CPU and of memory.',
+    hint: 'Which numbers does your code compare? The task fits if it needs at most what is free, of CPU and of memory.',
   }),
   'wrong-packing-score': ({
     total,
@@ -97,36 +97,36 @@ export const mistakes = {
   }: Values.Room & Values.Scores & { total: Values.Size }) => ({
     found: `A machine has ${size(total)} in total. Of these, ${size(free)} are free. A task needs ${size(needs)}. \`score\` returned ${score.toFixed(3)}.`,
     expected: `${expected.toFixed(3)}. The formula uses the fractions that are free after the task has started: \`cpu\` = ${free.cpu - needs.cpu}/${total.cpu} and \`memory\` = ${free.memory - needs.memory}/${total.memory}.`,
-    hint: 'Print your two fractions, and the result of the formula. Does `score` return exactly this result, without another part?',
+    hint: 'What are your two fractions, and the result of the formula? Does `score` return exactly this result, without another part?',
   }),
   'wrong-score': (v: Values.WrongScore) => ({
     found: `${collisions(v)} ${v.affinities.length > 0 ? affinities(v) : ''}\`score\` returned ${v.score.toFixed(3)}.`,
     expected: `${v.expected.toFixed(3)}, the mean of the parts that apply. ${formatParts(v, (name, part) => `${partNames[name]} is ${part}.`).join(' ')}`,
-    hint: 'Print your parts. If they are as in the report, print their sum and the number that you divide it by.',
+    hint: 'Are your parts as in the report? If so, what is their sum, and by which number do you divide it?',
   }),
   'wrong-machine': (v: Values.WrongMachine) => ({
     found: `\`select\` got \`limit\` = ${v.limit} and ${named('machine', v.machines)}. The task fits on ${list(v.withRoom, 'no machine')}. \`select\` returned ${v.chosen}.`,
     expected: v.best ? `${v.best}. ${choice(v)}` : 'undefined, because no machine has room for the task.',
     hint: v.best
-      ? 'Print the machines that you compare, their scores, and the one that you keep. Compare them with the report. A score can be 0 or negative.'
-      : 'Print the result of `fits` for each machine. What does your code return if none is true?',
+      ? 'Which machines do you compare, with which scores, and which one do you keep? Compare them with the report. A score can be 0 or negative.'
+      : 'For which machines does the task fit, according to your code? What do you return if it fits on none?',
     suspect: 'select',
   }),
   'wrong-start': (v: Values.WrongStart) => ({
     found: `The queue holds ${new Set(v.priorities).size > 1 ? clip(v.queue.map((id, i) => `task ${id} with priority ${v.priorities[i]}`)).join(', then ') : named('task', v.queue)}. The result of \`schedule\` ${v.chosen ? `has ${v.task} on machine ${v.chosen}` : `does not contain ${v.task}`}.`,
     expected: `${v.best ? `the result has ${v.task} on machine ${v.best}` : `${v.task} waits`}. ${v.best && v.chosen ? choice(v) : order(v) + room(v)}`,
-    hint: 'For each task, print the free resources, the machine that you choose, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
+    hint: 'For each task, look at the free resources, the machine that you choose, and what you add to your own result. Where do the order, the free resources or the choice first differ from the report?',
     suspect: 'schedule',
   }),
   'unexpected-id': ({ call, id }: { call: string; id: string }) => ({
     found: `The result of \`${call}\` contains "${id}" twice, or "${id}" is not in the arguments.`,
     expected: 'the result uses only the given tasks and machines, and each task at most once.',
-    hint: 'Print your result. Which line adds this item, and where does its value come from?',
+    hint: 'Which line adds this item to your result, and where does its value come from?',
   }),
   'wrong-resources': (v: Values.Update<number> & { resource: string }) => ({
     found: `At first, \`${v.resource}\` of machine ${v.machine} was ${v.before}. ${update(v)} Afterwards, \`${v.resource}\` is ${v.after}.`,
     expected: `\`${v.resource}\` ${v.expected === v.before ? `stays ${v.before}, because no resources were taken or freed` : `is ${v.expected}, because ${list(v.tasks)} ${v.call === 'finish' ? `frees ${v.expected - v.before}` : `used up ${v.before - v.expected}`} ${v.resource === 'freeCpu' ? 'CPU' : 'GB'}`}.`,
-    hint: `Print \`${v.resource}\` of the machine that you received, before and after each change. It must fall once for each task that starts, and rise once for each task that is removed.`,
+    hint: `How does \`${v.resource}\` of the machine that you received change? It must fall once for each task that starts, and rise once for each task that is removed.`,
     suspect: v.call,
   }),
   'wrong-tasks': (v: Values.Update<Values.Ids>) => ({
@@ -134,8 +134,8 @@ export const mistakes = {
     expected: `\`${v.machine}.tasks\` contains ${list(v.expected)}, because ${v.call !== 'finish' ? `each started task is added once, and ${v.rejected?.length ? 'a rejected task must not start' : 'no other task is added'}` : v.before.length > v.expected.length ? `only ${v.tasks} has ended` : '`finish` ignores a task that is not on the machine'}.`,
     hint:
       v.call === 'finish'
-        ? 'Print `machine.tasks` before and after `finish`. Only the task with exactly this id must be gone. If no task has it, nothing changes.'
-        : 'Print the `tasks` of the machine that you received, after each change. In the end, they must include each started task once, and no task that waits or is rejected.',
+        ? 'What is in `machine.tasks` before and after `finish`? Only the task with exactly this id must be gone. If no task has it, nothing changes.'
+        : 'How do the `tasks` of the machine that you received change? In the end, they must include each started task once, and no task that waits or is rejected.',
     suspect: v.call,
   }),
   'needless-conflict': (v: Values.Start & { mode: string }) => ({
@@ -156,7 +156,7 @@ export const mistakes = {
     expected: `\`commit\` rejects ${v.task} and returns its placement, because ${v.task} cannot start on ${v.machine}.`,
     hint: v.isMissing
       ? 'What does your code do with a placement if `cell[placement.machine]` is `undefined`?'
-      : 'Print the free resources when you check this placement. Are they as in the report, and do you return the placement?',
+      : 'When you check this placement, are the free resources as in the report? Do you return the placement?',
     suspect: 'commit',
   }),
   'machine-added-or-removed': ({ machine }: { machine: string }) => ({
@@ -169,7 +169,7 @@ export const mistakes = {
       v.lower.length > 0
         ? `a list of tasks to evict. Evicting the lower-priority ${named('task', v.lower)} leaves ${size(v.left)} free, which is enough for t1.`
         : 'an empty list, because t1 already fits.',
-    hint: 'Which path returns `undefined`? Print the CPU and the memory that you count as available there. An exact fit is enough.',
+    hint: 'Which path returns `undefined`? How much CPU and memory do you count as available there? An exact fit is enough.',
     suspect: 'preempt',
   }),
   'evicts-an-important-task': (v: Values.Preemption & { task: string; own: number }) => ({
@@ -183,13 +183,13 @@ export const mistakes = {
     expected: v.isPossible
       ? '`preempt` evicts enough lower-priority tasks for t1 to fit.'
       : 'undefined, because t1 does not fit even if all lower-priority tasks are evicted.',
-    hint: 'Print the ids that you return, and the CPU and the memory that you count as free without these tasks. Both must be enough.',
+    hint: 'Which ids do you return? How much CPU and memory do you count as free without these tasks? Both must be enough.',
     suspect: 'preempt',
   }),
   'needless-eviction': (v: Values.Preemption & { task: string; others: Values.Ids; left: Values.Size }) => ({
     found: preemption(v),
     expected: `${v.task} keeps running. Evicting ${v.others.length > 0 ? 'only ' : ''}${list(v.others)} leaves ${size(v.left)} free, which is enough for t1.`,
-    hint: `Which line chooses ${v.task}? Print the room that you count there. Evicting a later task can make an earlier eviction needless.`,
+    hint: `Which line chooses ${v.task}? How much room do you count there? Evicting a later task can make an earlier eviction needless.`,
     suspect: 'preempt',
   }),
   'evicts-the-wrong-task': (
@@ -205,13 +205,13 @@ export const mistakes = {
     expected: `${count(v.call === 'probe' ? 2 * v.tasks : v.tasks, 'different worker')} from the given list, ${v.call === 'probe' ? 'two' : 'one'} for each task.`,
     hint:
       v.unknown === undefined
-        ? 'Print your list of workers after each line that builds it. Where does it get a worker twice, or the wrong length?'
+        ? 'In which line does your list get a worker twice, or the wrong length?'
         : 'Which line adds this number? The result needs items of the given list, not their positions or queue lengths.',
   }),
   'long-queues': (v: Values.Workers & Record<'lengths' | 'shortest' | 'best', readonly number[]>) => ({
     found: `${workers(v)} The returned workers have the queue lengths ${list(v.lengths)}.`,
     expected: `${formatArray(v.best)}, because these workers have the shortest queues. Their queue lengths are ${list(v.shortest)}.`,
-    hint: 'Print your workers with their queue lengths, in your order. Do the shortest of all come first?',
+    hint: 'What are the queue lengths of your workers, in your order? Do the shortest of all come first?',
   }),
   'worker-never-probed': ({ worker }: { worker: number }) => ({
     found: `The test called \`probe\` 12 times. Each time, \`draws\` had the workers 0, 1 and 2, in varying order. \`probe\` never returned worker ${worker}.`,
@@ -252,7 +252,7 @@ export const mistakes = {
     found: `${reserved(jobs)} Job "${job}" has ${count(jobs.filter((each) => each === job).length, 'reservation')}, but \`nextTask\` called \`requestTask\` for this job ${count(requests, 'time')}.`,
     expected:
       'one request for each reservation. `nextTask` removes a reservation when it uses it, even if the job has no task left.',
-    hint: 'Print `reservations` at each call of `requestTask`. Each call must use up one reservation, which you remove from this array itself.',
+    hint: 'What is in `reservations` at each call of `requestTask`? Each call must use up one reservation, which you remove from this array itself.',
   }),
   'newer-reservation-first': ({ jobs, job, expected }: { jobs: Values.Ids; job: string; expected: string }) => ({
     found: `${reserved(jobs)} \`nextTask\` took a task of job "${job}".`,

@@ -46,14 +46,14 @@ const errorReasons = {
 };
 
 const resultHints: Record<Cause, string> = {
-  evaluateModulo: 'Print each term. Do you use every coefficient, with the right power of x?',
+  evaluateModulo: 'What is the value of each term? Do you use every coefficient, with the right power of x?',
   recoverModulo:
     'Does your sum have one term for each point, with the x of that point? Do you divide by multiplying with the inverse?',
   multiply:
-    'Print your values for each of the eight bits of `b`. Do you add with XOR? Do you call `double` for a 0 bit too?',
+    'What are your values for each of the eight bits of `b`? Do you add with XOR? Do you call `double` for a 0 bit too?',
   divide: 'Your result, multiplied by `b`, must give `a`. Do you try each byte from 0 to 255?',
   evaluate:
-    'Print each term, beginning with x⁰ = 1. Do you use `multiply`, also for the powers of x, and add with XOR?',
+    'What is the value of each term, beginning with x⁰ = 1? Do you use `multiply`, also for the powers of x, and add with XOR?',
   combine:
     'Is your result one byte shorter than a share? At each position, does each share give a point, with its last byte as x? Do you interpolate at x = 0?',
   interpolate:

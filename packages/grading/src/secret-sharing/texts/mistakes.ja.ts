@@ -42,12 +42,12 @@ const errorReasons: Record<ErrorReason, string> = {
 };
 
 const resultHints: Record<Cause, string> = {
-  evaluateModulo: '各項を表示してください。すべての係数を、正しい x の次数で使っていますか。',
+  evaluateModulo: '各項の値はいくつですか。すべての係数を、正しい x の次数で使っていますか。',
   recoverModulo: 'どの点にも項があり、その点の x を使っていますか。割り算では逆元を掛けていますか。',
   multiply:
-    '`b` の 8 ビットすべてについて値を表示してください。XOR で足し、ビットが 0 のときも `double` を呼んでいますか。',
+    '`b` の 8 ビットのそれぞれで、値はどうなっていますか。XOR で足し、ビットが 0 のときも `double` を呼んでいますか。',
   divide: '結果に `b` を掛けると、`a` にならなければなりません。0 から 255 のすべてのバイトを試していますか。',
-  evaluate: 'x⁰ = 1 から順に、各項を表示してください。x のべき乗も含めて `multiply` で掛け、XOR で足していますか。',
+  evaluate: 'x⁰ = 1 から順に、各項の値はいくつですか。x のべき乗も含めて `multiply` で掛け、XOR で足していますか。',
   combine:
     '結果は、シェアより 1 バイト短いですか。位置ごとに、どのシェアからも、最後のバイトを x とする点を作っていますか。x = 0 で補間していますか。',
   interpolate:

@@ -12,7 +12,7 @@ import { mistakes } from './mistakes.en.ts';
 
 /** Replaces the hints of stages 04 and 05, which are about their own handlers. */
 const clusterHint =
-  'The other stages are correct in this run. Print `lastApplied`, `commitIndex` and the fields of `state.kv.machine` whenever a node takes, installs or restores a snapshot. The provided code adds fields to the machine, such as the locks, and they must survive too.';
+  'The other stages are correct in this run. Check `lastApplied`, `commitIndex` and the fields of `state.kv.machine` whenever a node takes, installs or restores a snapshot. The provided code adds fields to the machine, such as the locks, and they must survive too.';
 
 export const en = {
   title: 'Snapshots',

@@ -9,7 +9,7 @@ import { events } from './events.ja.ts';
 import { mistakes } from './mistakes.ja.ts';
 
 const clusterHint =
-  'この実行では、ほかのステージは正しく動いています。ノードがスナップショットを作る、取り込む、復元するたびに、`lastApplied`、`commitIndex`、`state.kv.machine` のフィールドを表示してください。用意されたコードはロックなどのフィールドを `machine` に加えるので、それらも残す必要があります。';
+  'この実行では、ほかのステージは正しく動いています。ノードがスナップショットを作る、取り込む、復元するたびに、`lastApplied`、`commitIndex`、`state.kv.machine` のフィールドを確かめてください。用意されたコードはロックなどのフィールドを `machine` に加えるので、それらも残す必要があります。';
 
 export const ja: Translation<typeof en> = {
   title: 'スナップショット',
