@@ -1,0 +1,23 @@
+import { readFileSync } from 'node:fs';
+import { findStage } from '@weekend/workshop/stages';
+import { submission } from '@weekend/workshop/testing/submissions';
+import { expect, test } from 'vitest';
+import { gradeSubmission } from '../grade/grade-submission.ts';
+
+const checkpoint = readFileSync(
+  new URL('../../../../solutions/04-log-replication/main-path.ts', import.meta.url),
+  'utf8',
+);
+
+test.for([
+  ['its callee', /(leaderCommit: .*\s+\}\);)/, '$1 state.role.nextIndex[peer] = lastIndex(state.log) + 1;', false],
+  ['the function itself', /(logReplication\.sendEntries\(.*)/, 'state.role.nextIndex[from] += 1; $1', true],
+] as const)('the blame of a function with a mistake in %s', async ([, place, mistake, passes]) => {
+  const file = submission(checkpoint.replace(place, mistake));
+  const { milestones } = await gradeSubmission({
+    stage: findStage('log-replication'),
+    file,
+    milestone: 'repairs-logs',
+  });
+  expect(milestones[0]?.failure?.blamed).toMatchObject({ functions: ['onAppendEntriesReply'], passes });
+});
