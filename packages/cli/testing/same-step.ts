@@ -1,6 +1,6 @@
 /** Checks that the board's report, `grade` and the stage's page name the step that `status` names. */
 
-import { createReport, currentMilestone } from '@weekend/progress-board/commands/create-report';
+import { createReport, currentMilestone, hasNoFailingStep } from '@weekend/progress-board/commands/create-report';
 import { nextStep } from '@weekend/workbench/grades/next-step';
 import type { StageCard } from '@weekend/workbench/server';
 import { hasLoadError } from '@weekend/workshop/grade';
@@ -23,8 +23,9 @@ export function expectSameStep(student: RecordedStudent, course: Course | undefi
   const status = nextStepOf(all, { course });
   const saved = currentMilestone({ membership, number: 0 }, viewStudent(at), status, 1, all);
   const { on } = createReport(saved, all, 1, viewStudent(at));
-  const place = isEnding(status) && !status.failing ? status.kind : goalOf(status)?.milestone;
-  expect([on?.stage, on?.milestone], 'board').toEqual([stageToOpen(status)?.name, place]);
+  const shown = hasNoFailingStep(status, all) ? { ...status, failing: undefined } : status;
+  const place = isEnding(shown) && !shown.failing ? shown.kind : goalOf(shown)?.milestone;
+  expect([on?.stage, on?.milestone], 'board').toEqual([stageToOpen(shown)?.name, place]);
   if (status.kind !== 'milestone') return;
 
   const { stage, milestone } = status;

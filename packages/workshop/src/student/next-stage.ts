@@ -87,8 +87,9 @@ function addFacts<Stage extends StageOutline>(standing: Standing<Stage>): StageF
   const { reached } = judgeStage(standing);
   const open = reached === 'skipped' ? undefined : openMilestone(standing);
   const goal = open && { stage, milestone: open.id };
-  const kept = milestones.find(wasUntestable);
-  const untested = kept && (goal ?? { stage, milestone: kept.id });
+  const kept = milestones.filter(wasUntestable);
+  const stopped = kept.find(({ id }) => id === open?.id) ?? kept[0];
+  const untested = stopped && { stage, milestone: stopped.id };
   return { ...standing, part: partOf(stage), reached, goal, hasMistake: open?.state === 'failed', untested };
 }
 

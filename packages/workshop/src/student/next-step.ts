@@ -3,7 +3,7 @@
  * chooses the next stage.
  */
 import { clusterEnding, courseRowOf, vaultEnding, vaultFeatures } from '../course-table.ts';
-import { isGoingFurther, type StageOutline } from '../main-path.ts';
+import type { StageOutline } from '../main-path.ts';
 import {
   type CoursePosition,
   findCoursePosition,
@@ -12,7 +12,7 @@ import {
   isOwnWork,
   type StageFacts,
 } from './next-stage.ts';
-import { type Goal, lastKnownState, type Standing, standingsIn, wasUntestable } from './standing.ts';
+import { type Goal, lastKnownState, type Standing, standingsIn, wasMainPathUntestable } from './standing.ts';
 
 /** A step that runs the student's files. */
 export type Ending<Stage> = {
@@ -37,7 +37,7 @@ export type Ending<Stage> = {
 
 export type NextStep<Stage> = (({ kind: 'milestone' } & Goal<Stage>) | Ending<Stage> | { kind: 'done' }) & {
   /** Set if the stage that the student edited last is done, but fails an optional milestone or cannot be tested. */
-  failing?: Goal<Stage>;
+  failing?: Goal<Stage> | undefined;
 };
 
 /** `opened`: the number of the stage that a view shows. It counts as the last edited one until its main path is done. */
@@ -105,12 +105,9 @@ function findCluster<Stage extends StageOutline>(position: CoursePosition<Stage>
   const broken = nodeCode.find(({ untested }) => untested);
   if (!broken?.untested) return { kind: 'cluster', stage };
   // A node could run the endless loop of a further step. After a syntax error, nothing shows which step is the cause.
-  const isFurtherStep = broken.milestones.every(
-    (each) => !wasUntestable(each) || isGoingFurther(broken.stage, each.id),
-  );
-  return isFurtherStep
-    ? { kind: 'milestone', ...broken.untested, failing: broken.untested }
-    : { kind: 'cluster', stage, failing: broken.untested, isNotReady: true };
+  return wasMainPathUntestable(broken)
+    ? { kind: 'cluster', stage, failing: broken.untested, isNotReady: true }
+    : { kind: 'milestone', ...broken.untested, failing: broken.untested };
 }
 
 /** Returns the due endings of the stages after the first weekend, that of the last edited stage first. */

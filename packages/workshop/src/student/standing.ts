@@ -1,6 +1,6 @@
 /** Derives the state of a stage and its open milestone from a student's results. */
 import { type Part, partOf } from '../course-table.ts';
-import { chooseMilestone, findUnpassed, type StageOutline } from '../main-path.ts';
+import { chooseMilestone, findUnpassed, isGoingFurther, type StageOutline } from '../main-path.ts';
 
 export type MilestoneState = 'passed' | 'failed' | 'not-written' | 'not-graded';
 
@@ -74,6 +74,10 @@ export function judgeStage(standing: Standing): StageVerdict {
   return { state: kept.every(wasUntestable) ? 'untestable' : 'ungraded', reached };
 }
 
+/** Returns whether the last grade could not test a milestone of the main path, for example after a syntax error. */
+export const wasMainPathUntestable = ({ stage, milestones }: Standing): boolean =>
+  milestones.some((each) => wasUntestable(each) && !isGoingFurther(stage, each.id));
+
 /** Returns whether the last grade could not test the milestone. */
 export const wasUntestable = ({ state, keptState }: MilestoneStanding): boolean =>
   Boolean(keptState) && state !== 'not-graded';
@@ -119,12 +123,15 @@ export function openMilestone(standing: Standing): { id: string; state: Mileston
   return first && id ? { id, state: first.state } : first;
 }
 
-/** Returns a milestone's result for the current files. Only this function can lead to a ✔. */
+/** Returns a milestone's result for the current files. The ✔ of a milestone or a step needs this result. */
 export function currentState({ milestones }: Pick<Standing, 'milestones'>, id: string): MilestoneState {
   return milestones.find((each) => each.id === id)?.state ?? 'not-graded';
 }
 
-/** Returns a milestone's last result, which can belong to earlier files. It decides the student's position, but never a ✔. */
+/**
+ * Returns a milestone's last result, which can belong to earlier files. It decides the student's position. `judgeStage` turns it
+ * into a stage's ✔ only if no milestone has a `keptState`, so that it equals `currentState`.
+ */
 export function lastKnownState({ milestones }: Pick<Standing, 'milestones'>, id: string | undefined): MilestoneState {
   const milestone = milestones.find((each) => each.id === id);
   return milestone?.keptState ?? milestone?.state ?? 'not-graded';
