@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { composeFile } from './compose-file.ts';
 import { chooseFirstVoters } from './first-voters.ts';
 import { parseGeneratedFile } from './generated-file.ts';
-import { type ComposeOptions, parseOptions } from './options.ts';
+import { parseOptions } from './options.ts';
 import { parseSubnet, type Subnet } from './subnet.ts';
 
 const subnet = parseSubnet('10.77.0.0/24') as Subnet;
 
 const file = (nodes: number, voters?: string[]): string =>
-  composeFile({ ...(parseOptions([String(nodes)]) as ComposeOptions), subnet, voters }, '.', 'project');
+  composeFile({ ...parseOptions([String(nodes)]), subnet, voters }, '.', 'project');
 
 const three = ['node1', 'node2', 'node3'];
 

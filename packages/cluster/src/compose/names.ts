@@ -8,3 +8,6 @@ export const volumeOf = (id: string): string => `${id}-data`;
 
 /** The names that Docker Compose looks for without `-f`. It reads the first one that exists. */
 export const composeNames = ['compose.yaml', 'compose.yml', 'docker-compose.yml', 'docker-compose.yaml'];
+
+/** The file beside a stack file that contains the cluster's key. Swarm reads it as a secret, and Git ignores it. */
+export const keyName = 'cluster.key.env';

@@ -17,8 +17,8 @@ import { dockerNameOf, image, newDockerName } from '../container.ts';
 import { envName } from './compose-file.ts';
 import { escapeDollars, layout } from './document.ts';
 import { appendLine, readVariable } from './env-file.ts';
-import { type GeneratedFile, settingsKey } from './generated-file.ts';
-import { chooseProject, listGeneratedFiles, projectNames, projectVariable } from './project-name.ts';
+import { settingsKey } from './generated-file.ts';
+import { chooseProject, type EarlierFile, listGeneratedFiles, projectNames, projectVariable } from './project-name.ts';
 
 /** An environment file has no place for data other than variables, which the nodes would get. */
 const folderLine = /^# Folder: (.*)/m;
@@ -75,7 +75,7 @@ async function listWorkingFolders(project: string): Promise<string[]> {
 }
 
 /** Records the new folder in a compose file. A copy also gets its own project and its own image. */
-function moveFile(file: GeneratedFile & { path: string }, folder: string, ownProject: string | undefined): void {
+function moveFile(file: EarlierFile, folder: string, ownProject: string | undefined): void {
   const ownImage = file.image?.replace(/^raft-weekend-[0-9a-f]{8}(?=:|$)/, image);
   // The comments of 0.22.0 would name the original's project.
   const document = parseDocument(tryRead(file.path).replaceAll(/^# (Project|Folder): .*\r?\n/gm, ''));

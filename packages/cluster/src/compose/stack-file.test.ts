@@ -1,7 +1,7 @@
 /** Tests the content of the stack file. swarm.docker.system.test.ts tests that Swarm accepts it. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { parseOptions, type StackOptions } from './options.ts';
+import { parseOptions } from './options.ts';
 import { machinesIn, stackFile } from './stack-file.ts';
 
 interface StackFile {
@@ -20,7 +20,7 @@ interface Service {
   deploy: { replicas: number; endpoint_mode: string; placement?: { constraints: string[] } };
 }
 
-const options = (...args: string[]) => parseOptions([...args, '--swarm']) as StackOptions;
+const options = (...args: string[]) => parseOptions([...args, '--swarm']);
 const text = (machines: Record<string, string>, ...args: string[]) => stackFile(options(...args), machines);
 const read = (machines: Record<string, string>, ...args: string[]): StackFile => parse(text(machines, ...args));
 const assignments = { node1: 'left', node2: 'right', node3: 'left' };

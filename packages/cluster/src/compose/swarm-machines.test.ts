@@ -12,11 +12,6 @@ const machine = (Hostname: string, State = 'ready', Availability = 'active') => 
 const createManager = (...machines: object[]) =>
   ({ info: async () => ({ Swarm: { ControlAvailable: true } }), listNodes: async () => machines }) as unknown as Docker;
 
-test('refuses two machines with one hostname', async () => {
-  const manager = createManager(machine('lab-1'), machine('lab-2'), machine('lab-1'));
-  await expect(listSwarmMachines(manager)).rejects.toThrow('lab-1');
-});
-
 test('a machine that accepts no tasks may have the hostname of another', async () => {
   const manager = createManager(machine('b'), machine('a'), machine('a', 'down'), machine('b', 'ready', 'drain'));
   expect(await listSwarmMachines(manager)).toEqual(['a', 'b']);

@@ -1,0 +1,154 @@
+/** The generator's second step: turns the options and the facts into files and messages, or refuses. It has no effects. */
+import { dirname, join, relative, sep } from 'node:path';
+import { formatNodeCount } from '@weekend/messages/node-count';
+import { t } from '@weekend/messages/t';
+import { CommandRefused } from '@weekend/system/errors';
+import { displayPath, root } from '@weekend/system/paths';
+import { wrapText } from '@weekend/system/terminal/text';
+import { formatNextCommands } from '../../attach/next-commands.ts';
+import { keyVariable } from '../../config/node-settings.ts';
+import { assignMachines } from '../assign-machines.ts';
+import { chooseSubnet } from '../choose-subnet.ts';
+import { composeFile, envName } from '../compose-file.ts';
+import { warnOfDroppedFlags } from '../dropped-flags.ts';
+import { chooseFirstVoters } from '../first-voters.ts';
+import { parseGeneratedFile } from '../generated-file.ts';
+import { warnOfLeftovers } from '../leftover-volumes.ts';
+import { keyName, nodeNames } from '../names.ts';
+import type { GeneratorOptions } from '../options.ts';
+import { projectVariable } from '../project-name.ts';
+import { machinesIn, stackFile } from '../stack-file.ts';
+import { chooseTimeoutFactor } from '../timeout-factor.ts';
+import { refuseOtherComposeStore, refuseOtherStackStore } from './other-store.ts';
+import type { ComposeFacts, Facts, FileState, StackFacts } from './read-facts.ts';
+
+export interface Decision {
+  /** The compose or stack file. */
+  file: { path: string; text: string };
+  additions: Addition[];
+  /** The messages that say what has changed. */
+  changes: string[];
+  /** The messages that say whose code runs, and what to do next. */
+  advice: string[];
+}
+
+/** A setting beside the compose or stack file. It is added only if it is missing. */
+export type Addition =
+  | { kind: 'variable'; file: string; name: string; value: string }
+  | { kind: 'folder-line'; folder: string }
+  | { kind: 'key-file'; file: string; key: string };
+
+/** The part of a decision that differs between Compose and Swarm. */
+interface Draft {
+  text: string;
+  additions: Addition[];
+  changes: string[];
+  nextCommands: string[];
+}
+
+/** Throws a `CommandRefused` if the file must not be written. */
+export function decide(options: GeneratorOptions, facts: Facts): Decision {
+  const { output, nodes, args } = options;
+  const replacedText = textOf(facts.output, output);
+  const replaced = parseGeneratedFile(replacedText ?? '');
+  const voters = chooseFirstVoters(nodes, replaced, facts.kind === 'compose' ? facts.withVolume : undefined);
+  const { text, additions, ...draft } =
+    facts.kind === 'compose'
+      ? draftCompose({ ...options, voters }, facts)
+      : draftStack({ ...options, voters }, facts, replacedText ?? '');
+
+  const earlierCount = replaced?.nodes ?? nodes;
+  if (!options.force && replacedText !== undefined && replacedText !== text) {
+    const key = facts.kind === 'compose' && earlierCount !== nodes ? 'compose-exists-other-size' : 'compose-exists';
+    const warnings = warnOfDroppedFlags('compose-would-drop-flags', args, facts.earlierFlags, text);
+    throw new CommandRefused([t(key, { file: displayPath(output) }), ...warnings].join('\n'));
+  }
+
+  const changes = [t('compose-wrote', { file: displayPath(output), nodes: formatNodeCount(nodes) })];
+  if (earlierCount !== nodes) changes.push(t('compose-other-size', { nodes: formatNodeCount(earlierCount) }));
+  if (voters) changes.push(t('compose-keeps-voters', { voters: voters.join(', ') }));
+  changes.push(...draft.changes);
+
+  const dropped = warnOfDroppedFlags('compose-dropped-flags', args, facts.earlierFlags, text);
+  const advice = [wrapText(options.whoseCode).join('\n'), ...dropped, ...draft.nextCommands];
+  return { file: { path: output, text }, additions, changes, advice };
+}
+
+function draftCompose(options: GeneratorOptions, facts: ComposeFacts): Draft {
+  const { earlier, project, hasKey } = facts;
+  refuseOtherComposeStore(facts);
+
+  const folder = dirname(options.output);
+  const { subnet, warnings } = chooseSubnet(options, earlier?.subnet, facts.networks);
+  const factor = chooseTimeoutFactor(options.timeoutFactor, earlier);
+  const text = composeFile({ ...options, ...factor.settings, subnet }, pathToRoot(folder), project.name);
+
+  const env = join(folder, envName);
+  const additions: Addition[] = [];
+  if (!hasKey) additions.push({ kind: 'variable', file: env, name: keyVariable, value: facts.newKey });
+  if (project.needsVariable)
+    additions.push({ kind: 'variable', file: env, name: projectVariable, value: project.name });
+  if (!hasKey) additions.push({ kind: 'folder-line', folder });
+
+  const changes = hasKey ? [] : [t('compose-wrote-key', { file: displayPath(env) })];
+  changes.push(...warnings, ...factor.warnings, ...warnOfVolumes(options.nodes, facts, env));
+  return { text, additions, changes, nextCommands: [formatNextCommands(options.output)] };
+}
+
+/** Returns the warnings about the volumes of an earlier cluster, which the new file keeps or no longer finds. */
+function warnOfVolumes(nodes: number, { earlier, project, hasKey, withVolume }: ComposeFacts, env: string): string[] {
+  const earlierCount = earlier?.nodes ?? nodes;
+  const warnings = earlierCount === nodes ? [] : [t('compose-fresh-afterwards', { project: project.name })];
+  warnings.push(...warnOfLeftovers(project.name, nodes, earlierCount, withVolume));
+
+  const values = { file: displayPath(env), project: project.name };
+  if (project.recorded && project.recorded !== project.name)
+    warnings.push(t('compose-other-project', { ...values, earlier: project.recorded }));
+  else if (earlier && !hasKey) warnings.push(t('compose-env-was-missing', values));
+  return warnings;
+}
+
+function draftStack(options: GeneratorOptions, facts: StackFacts, replacedText: string): Draft {
+  const earlier = parseGeneratedFile(replacedText);
+  const keyFile = join(dirname(options.output), keyName);
+  const key = textOf(facts.keyFile, keyFile);
+  refuseOtherStackStore(facts.newHandIn, [
+    ...(earlier ? [options.output] : []),
+    ...(key === undefined ? [] : [keyFile]),
+  ]);
+  if (key?.trim() === '') throw new CommandRefused(t('compose-empty-key', { file: keyFile }));
+
+  const machines = bindNodes(options, facts.swarmMachines, replacedText);
+  const factor = chooseTimeoutFactor(options.timeoutFactor, earlier);
+  const text = stackFile({ ...options, ...factor.settings }, machines);
+
+  // An existing key stays, because Swarm never changes a secret of a running stack.
+  const additions: Addition[] = key === undefined ? [{ kind: 'key-file', file: keyFile, key: facts.newKey }] : [];
+  const changes = key === undefined ? [t('compose-wrote-key', { file: displayPath(keyFile) })] : [];
+  const places = Object.entries(machines).map(([node, machine]) => t('compose-bound-to', { node, machine }));
+  changes.push(...factor.warnings);
+  changes.push(places.length > 0 ? t('compose-bound', { places: places.join(', ') }) : t('compose-unbound'));
+  return { text, additions, changes, nextCommands: [] };
+}
+
+/** Returns the machine of each node. Without --machines, existing nodes keep their machines, because volumes cannot move. */
+function bindNodes(
+  { nodes, machines }: GeneratorOptions,
+  swarmMachines: readonly string[],
+  replacedText: string,
+): Record<string, string> {
+  if (machines) return assignMachines(nodeNames(nodes), machines, {});
+
+  const duplicate = swarmMachines.find((name, i) => swarmMachines.indexOf(name) !== i);
+  if (duplicate !== undefined) throw new CommandRefused(t('compose-same-name', { name: duplicate }));
+  return assignMachines(nodeNames(nodes), swarmMachines, machinesIn(replacedText));
+}
+
+/** Returns the text of a file, or undefined if it is missing. Throws if it cannot be read. */
+function textOf(state: FileState, file: string): string | undefined {
+  if (state.kind === 'unreadable') throw new CommandRefused(t('compose-not-written', { file, why: state.why }));
+  return state.kind === 'text' ? state.text : undefined;
+}
+
+/** Returns the path from the compose file's folder to the repository, with `/` on every system. */
+const pathToRoot = (folder: string): string => relative(folder, root).split(sep).join('/') || '.';
