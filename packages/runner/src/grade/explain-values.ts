@@ -1,60 +1,49 @@
-/** Writes the values of the deciding call beside their lines, in the reader's language. */
-import type { CallValues, Repetition, ValuePart, ValueRow } from '@weekend/grading/code-lines';
+/** Formats the values of a call in the reader's language. The report, `replay` and the pages all use this file. */
+import type { CallValues, CodeLine, LineRun, ValuePart, ValueRow } from '@weekend/grading/code-lines';
 import { t } from '@weekend/messages/t';
 import type { Explanation } from '@weekend/workshop/grade';
 
-/** Adds the values to the code, unless the report cannot say which call they come from. */
+/** Adds the rows of the report's call to the code, and marks the lines that ran only in other calls. */
 export function withValues(
   code: NonNullable<Explanation['code']>,
-  values: CallValues | undefined,
-  events: Explanation['events'],
+  call: CallValues | undefined,
 ): Pick<Explanation, 'code' | 'valuesFrom'> {
-  const text = values && describeCall(values, events);
-  const lines = code.lines.map((each) => {
-    const row = values?.rows.find(({ file, line }) => file === each.file && line === each.line);
+  if (!call) return { code };
+  const lines = code.lines.map((each): CodeLine => {
+    if (!call.lines.some((own) => isSameLine(own, each))) return { ...each, isFromOtherCall: true };
+    const row = call.rows.find((own) => isSameLine(own, each));
     return row ? { ...each, values: formatRow(row) } : each;
   });
-  if (!values || !text || !lines.some((each) => each.values)) return { code };
-  return { code: { ...code, lines }, valuesFrom: { ...values, text } };
+  return { code: { ...code, lines }, valuesFrom: { ...call, text: describeLastCall(call) } };
 }
 
-export const nameCall = ({ name, argument }: CallValues): string =>
-  argument ? t('values-call-with', { name, argument }) : name;
+/** Returns the lines of a call, each with one text per run: per pass of a loop, or per call of a helper. */
+export const explainCall = ({ lines, rows }: CallValues): (CodeLine & { runs: string[] })[] =>
+  lines.map((each) => ({ ...each, runs: rows.find((row) => isSameLine(row, each))?.runs.map(formatRun) ?? [] }));
 
-function describeCall(values: CallValues, events: Explanation['events']): string | undefined {
-  const { turn, isLast } = values;
-  const call = nameCall(values);
-  const sentence = turn && events.find(({ event }) => event === turn.event)?.text;
-  if (sentence) return t('values-in-sentence', { call, sentence });
-  if (!isLast) return undefined;
-  return turn ? t('values-last-at-node', { call, node: turn.node }) : t('values-last', { call });
+export const isSameLine = (a: Pick<CodeLine, 'file' | 'line'>, b: Pick<CodeLine, 'file' | 'line'>): boolean =>
+  a.file === b.file && a.line === b.line;
+
+/** Returns a name such as `sendEntries with peer = "n2" at n1`. */
+export function nameCall({ name, argument, turn, hasLaterCode }: CallValues): string {
+  const call = argument ? t('values-call-with', { name, argument }) : name;
+  if (turn) return t('values-call-at', { call, node: turn.node });
+  return hasLaterCode ? t('values-call-and-later', { call }) : call;
 }
 
-function formatRow({ runs }: ValueRow): string {
-  const texts = runs.map(({ inputs, results }) =>
-    [inputs, results].flatMap((parts) => (parts.length > 0 ? parts.map(formatPart).join(', ') : [])).join(' → '),
-  );
-  const [first = [], last = []] = runs.map(({ repetitions }) => repetitions);
-  const [from, to] = [first.at(-1), last.at(-1)];
-  const outer = first.slice(0, -1).map(formatRepetition);
-  if (from && to && texts[0] === texts[1])
-    return withPlace(
-      [...outer, t('values-both-passes', { first: from.number, last: to.number, count: to.count })],
-      texts[0],
-    );
-  // Both runs are in the same pass of each outer loop.
-  const places = [first, last.slice(-1)].map((each) => each.map(formatRepetition));
-  return texts.map((text, i) => withPlace(places[i] ?? [], text)).join('; ');
+const describeLastCall = (call: CallValues): string => t('values-last', { call: nameCall(call) });
+
+/** The second run is in the same pass of each outer loop as the first one. */
+const formatRow = ({ runs }: ValueRow): string =>
+  runs.map((run, i) => formatRun({ ...run, repetitions: run.repetitions.slice(i === 0 ? 0 : -1) })).join('; ');
+
+/** Returns a text such as `pass 2 of 3: match = 4, index = 3 → true`. */
+function formatRun({ repetitions, inputs, results }: LineRun): string {
+  const place = repetitions.map(({ kind, number, count }) => t(`values-${kind}`, { number, count })).join(', ');
+  const sides = [inputs, results].filter((parts) => parts.length > 0);
+  const text = sides.map((parts) => parts.map(formatPart).join(', ')).join(' → ');
+  return place ? `${place}: ${text}` : text;
 }
 
-const withPlace = (place: readonly string[], text = ''): string =>
-  place.length > 0 ? `${place.join(', ')}: ${text}` : text;
-
-const formatRepetition = ({ kind, number, count }: Repetition): string => t(`values-${kind}`, { number, count });
-
-function formatPart(part: ValuePart): string {
-  if (part.kind === 'value') return part.text;
-  if (part.kind !== 'passes') return t(`values-${part.kind}`, { value: part.text });
-  const passes = part.count === 1 ? t('values-one-pass') : t('values-passes', { count: part.count });
-  return part.text ? `${passes} (${part.text})` : passes;
-}
+const formatPart = ({ kind, text }: ValuePart): string =>
+  kind === 'value' ? text : t(`values-${kind}`, { value: text });

@@ -1,8 +1,9 @@
 /** Writes the code that records values. Each scope has a variable of its own, so async code records into the call that started it. */
-import type { AnyNode } from 'acorn';
+import type { AnyNode, AssignmentProperty, Property } from 'acorn';
 import type { Insertion } from '../insertion.ts';
+import { escapeInvisible } from './format-value.ts';
 import { type Role, type Site, valueRecorderName } from './site.ts';
-import { isFunction, isLoop, isQuotedInErrors, methodOf, nameOf, pathOf, receiverOf } from './syntax.ts';
+import { isFunction, isLoop, isQuotedInErrors, nameOf, receiverOf, visitsItems } from './syntax.ts';
 
 const maxLabelLength = 40;
 
@@ -20,17 +21,19 @@ export class Probes {
 
   /** Returns the code that must come first in the file. */
   header(file: string): string {
-    const sites = JSON.stringify(this.#sites).replace(/[\u2028\u2029]/g, ' ');
-    return `const __v0 = ${valueRecorderName}(${JSON.stringify(file)}, ${sites});`;
+    return `const __v0 = ${valueRecorderName}(${JSON.stringify(file)}, ${JSON.stringify(this.#sites)});`;
   }
 
   /** Returns the code of a node on one line, without the spaces that its types have left. */
   textOf({ start, end }: AnyNode): string {
     const text = this.#source
       .slice(start, end)
-      .replace(/\s+/g, ' ')
-      .replace(/ (?=[.,)[\]])/g, '');
+      .replace(/("[^"\n]*"|'[^'\n]*'|`[^`]*`)|\s+(?=[.,)[\]])|(\s+)/g, (_, string, gap) => string ?? (gap ? ' ' : ''));
     return text.length > maxLabelLength ? `${text.slice(0, maxLabelLength - 12)}…${text.slice(-11)}` : text;
+  }
+
+  keyOf({ key, computed }: Property | AssignmentProperty): string {
+    return computed ? `[${this.textOf(key)}]` : this.textOf(key);
   }
 
   /** Records the value of an expression. A later call for the same node records later. */
@@ -42,34 +45,36 @@ export class Probes {
     this.#wrap(node, `${key} ${this.#scopeOf(node)}.saw(${site},(`, '))');
   }
 
-  /** Records a variable or a field before or after an expression, such as a list after its `sort`. */
-  watchPath(node: AnyNode, watched: AnyNode, when: 'before' | 'after'): void {
-    const path = pathOf(watched);
-    if (!path || !this.#canWatch(node)) return;
-    const site = this.#add(node, { role: when === 'before' ? 'input' : 'result' }, this.textOf(watched));
-    const read = `${this.#scopeOf(node)}.read(${site},${path})`;
-    if (when === 'before') this.#wrap(node, `(${read},`, ')');
-    else this.#wrap(node, '[', `,${read}][0]`);
+  /** Records a variable or a field before or after an expression, such as a list after its `sort`. Returns whether it can. */
+  watchPath(node: AnyNode, watched: AnyNode, when: 'before' | 'after'): boolean {
+    const read = this.#read(node, watched, when === 'before' ? 'name' : 'result');
+    if (read && when === 'before') this.#wrap(node, `(${read},`, ')');
+    if (read && when === 'after') this.#wrap(node, '[', `,${read}][0]`);
+    return read !== undefined;
   }
 
-  /** Records that a loop starts, and the list that it reads. */
-  watchLoop(loop: AnyNode, list: AnyNode | undefined): void {
+  /** Records the variables of a declaration such as `const { id, write } = command`. */
+  watchDeclared(node: AnyNode, variables: readonly string[]): void {
+    if (!this.#canWatch(node)) return;
+    const probes = variables.map((name) => `${this.#scopeOf(node)}.saw(${this.#add(node, 'result', name)},${name})`);
+    this.#wrap(node, '', `,{}=[${probes}]`);
+  }
+
+  /** Records the list that a loop reads. */
+  watchLoop(loop: AnyNode, list: AnyNode): void {
     if (!this.#canWatch(loop) || this.#path(loop).at(-2)?.type === 'LabeledStatement') return;
+    const read = this.#read(loop, list, 'name');
+    if (read) this.#wrap(loop, `{${read};`, '}');
     // The result of `Object.keys` and the like is always a list, so no error quotes it.
-    if (list && nameOf(receiverOf(list)) === 'Object') {
-      this.#wrap(list, ` ${this.#scopeOf(loop)}.saw(${this.#add(loop, { role: 'loop' }, this.textOf(list))},`, ')');
-      return;
-    }
-    const path = list && pathOf(list);
-    const site = this.#add(loop, { role: 'loop' }, path ? this.textOf(list) : '');
-    this.#wrap(loop, `{${this.#scopeOf(loop)}.read(${site},${path ?? 0});`, '}');
+    else if (nameOf(receiverOf(list)) === 'Object')
+      this.#wrap(list, ` ${this.#scopeOf(loop)}.saw(${this.#add(list, 'input', this.textOf(list))},`, ')');
   }
 
   /** Begins a scope in the body of a function or a loop, and records its variables. */
   beginScope(owner: AnyNode & { body: AnyNode }, role: 'function' | 'callback' | 'pass', variables: string[]): void {
     const { body } = owner;
-    const site = this.#add(owner, { role }, '');
-    for (const name of variables) this.#add(owner, { role: 'parameter' }, name);
+    const site = this.#add(owner, role, '');
+    for (const name of variables) this.#add(owner, 'parameter', name);
     const [name, scope] = [this.#scopeOf(body), `${this.#scopeOf(owner)}.enter(${[site, ...variables]})`];
     const order = this.#path(owner).length - 0.75;
     if (body.type === 'BlockStatement') this.insertions.push([body.start + 1, order - 0.5, `const ${name}=${scope};`]);
@@ -78,13 +83,29 @@ export class Probes {
     else this.insertions.push([body.start, order, `((${name})=>(`], [body.end, -order, `))(${scope})`]);
   }
 
-  /** Returns whether a function or a loop gets a scope. A callback without a block gets one only if it searches a list. */
+  /** Returns whether a function or a loop gets a scope. A callback without a block gets one only if it visits a list. */
   hasScope(node: AnyNode): node is AnyNode & { body: AnyNode } {
     if (node.type !== 'ArrowFunctionExpression' || !node.expression) return isFunction(node) || isLoop(node);
     const parent = this.#path(node).at(-2) ?? node;
-    return (
-      !node.async && !isFunction(node.body) && (!('callee' in parent) || /^(find|some$|every$)/.test(methodOf(parent)))
-    );
+    return !node.async && !isFunction(node.body) && (!('callee' in parent) || visitsItems(parent));
+  }
+
+  /** Returns code beside `node` that records a variable or a field. Returns undefined if other code would have to run for that. */
+  #read(node: AnyNode, watched: AnyNode, role: Role): string | undefined {
+    const scope = this.#scopeOf(node);
+    const codeOf = (part: AnyNode): string | undefined => {
+      if (/^(Identifier|Literal|ThisExpression)$/.test(part.type)) return this.#source.slice(part.start, part.end);
+      if (part.type !== 'MemberExpression') return undefined;
+      if (part.property.type === 'PrivateIdentifier') {
+        const isField = part.object.type === 'ThisExpression' && !/\bget\s+#/.test(this.#source);
+        return isField ? `this.#${part.property.name}` : undefined;
+      }
+      const object = codeOf(part.object);
+      const key = part.computed ? codeOf(part.property) : JSON.stringify(nameOf(part.property));
+      return object && key && `${scope}.at(${object},${key})`;
+    };
+    const code = this.#canWatch(node) && watched.type !== 'Literal' ? codeOf(watched) : undefined;
+    return code && `${scope}.read(${this.#add(node, role, this.textOf(watched))},${code})`;
   }
 
   #path(node: AnyNode): readonly AnyNode[] {
@@ -107,7 +128,8 @@ export class Probes {
 
   #add(node: AnyNode, role: Role, label: string): number {
     const statement = this.#path(node).findLast((each) => isFunction(each) || /Statement|Declaration/.test(each.type));
-    return this.#sites.push({ ...role, label, line: lineOf(node), statement: lineOf(statement ?? node) }) - 1;
+    const line = node.loc?.start.line ?? 0;
+    return this.#sites.push({ role, label: escapeInvisible(label), line, statement: (statement ?? node).start }) - 1;
   }
 
   /** The order lies between the depth of the node and that of its parent, which the probes of lines use. */
@@ -116,5 +138,3 @@ export class Probes {
     this.insertions.push([node.start, order, before], [node.end, -order, after]);
   }
 }
-
-export const lineOf = ({ loc }: AnyNode): number => loc?.start.line ?? 0;

@@ -1,117 +1,150 @@
-/** Records the values of each call of a student's function, in the order in which the call computes them. */
+/** Records the values of chosen calls of a student's functions, in the order in which each call computes them. */
 import type { RecordedCall } from '@weekend/protocol';
-import { originalCall, runningCall } from '@weekend/protocol/execution';
-import { formatValue, lengthOf, readField } from './format-value.ts';
+import { currentCall, isCallRunning, originalCall } from '@weekend/protocol/execution';
+import { formatValue, isMachinery, isTail, lengthOf, readField } from './format-value.ts';
 import { type Site, valueRecorderName } from './site.ts';
 
 export interface Observation {
   scope: Scope;
   site: Site;
-  /** An object is formatted at once, because it can change. */
-  value: { text: string; length: number | undefined } | string | number | bigint | boolean | symbol | null | undefined;
+  /** An object is formatted at once, because it can change. Empty if the value is not worth showing. */
+  text: string;
+  /** A `tail` is the form in which the framework saves the end of a list. */
+  kind: 'primitive' | 'list' | 'object' | 'tail';
 }
 
-/** A call with more values shows none, because its last ones are missing. */
-const maxObservations = 3000;
+export interface ValueLog {
+  observations: Observation[];
+  limit: number;
+  /** The number of calls of each function. */
+  counts: Map<Site, number>;
+  /** Whether a function started after the call had returned, such as the `save` of an opened log. */
+  hasLaterCode: boolean;
+}
 
-/** Limits the time and the memory of one recording. A longer one shows no values. */
-const maxTotal = 500_000;
+export interface ValueRequest {
+  /** The maximum number of values of each wanted call, by the number of the call. */
+  limits: ReadonlyMap<number, number>;
+  /** The approximate number of characters for one value. */
+  room: number;
+}
 
-const logs = new WeakMap<RecordedCall, Observation[]>();
-let isOn = false;
-let total = 0;
+const logs = new WeakMap<RecordedCall, ValueLog>();
+let request: ValueRequest | undefined;
 
 /** Lets instrumented files record values. Call this before they load. */
 export function installValueRecorder(): void {
-  Reflect.set(globalThis, valueRecorderName, (file: string, sites: Site[]) => new Scope({ file, sites }));
+  Reflect.set(globalThis, valueRecorderName, (file: string, sites: Site[]) => {
+    const module: Module = { file, sites };
+    module.unrecorded = new Scope(module);
+    return new Scope(module);
+  });
 }
 
 /** Records values only while `run` runs, because this takes time. */
-export async function recordingValues<Result>(run: () => Promise<Result>): Promise<Result> {
-  isOn = true;
-  total = 0;
+export async function recordingValues<Result>(wanted: ValueRequest, run: () => Promise<Result>): Promise<Result> {
+  request = wanted;
   try {
     return await run();
   } finally {
-    isOn = false;
+    request = undefined;
   }
 }
 
-export function observationsOf(call: RecordedCall): readonly Observation[] {
-  const log = logs.get(originalCall(call)) ?? [];
-  return log.length < maxObservations && total < maxTotal ? log : [];
+export const logOf = (call: RecordedCall): ValueLog | undefined => logs.get(originalCall(call));
+
+interface Module {
+  file: string;
+  sites: readonly Site[];
+  /** The scope of all code whose values are not wanted. */
+  unrecorded?: Scope;
 }
 
 const unreadable = Symbol('unreadable');
 
 /** One run of a function's body or of a loop's body. The instrumented code calls its methods. */
 export class Scope {
-  readonly module: { file: string; sites: readonly Site[] };
+  readonly module: Module;
   readonly site: Site | undefined;
   /** The scope around a pass or a callback. */
   readonly parent: Scope | undefined;
-  readonly #log: Observation[] | undefined;
+  /** The position among the passes of its loop, or among the calls of its function. The first is 1. */
+  readonly number: number;
+  readonly #log: ValueLog | undefined;
+  readonly #counts = new Map<Site, number>();
 
-  constructor(module: Scope['module'], site?: Site, parent?: Scope, log?: Observation[]) {
+  constructor(module: Module, site?: Site, parent?: Scope, log?: ValueLog) {
     this.module = module;
     this.site = site;
     this.parent = parent;
     this.#log = log;
+    this.number = this.count + 1;
+    if (site) this.#siblings?.set(site, this.number);
+  }
+
+  get #siblings(): Map<Site, number> | undefined {
+    return this.parent ? this.parent.#counts : this.#log?.counts;
+  }
+
+  /** The number of passes or calls so far. */
+  get count(): number {
+    return (this.site && this.#siblings?.get(this.site)) ?? 0;
   }
 
   /** Begins the scope of site `id`. The sites of its variables follow that site. */
   enter(id: number, ...variables: unknown[]): Scope {
-    if (!isOn || total >= maxTotal) return this.#log ? new Scope(this.module) : this;
-    const site = this.module.sites[id];
-    // A function that starts while no call runs could belong to any earlier call, so it records nothing.
-    const isOwn = site?.role === 'function' || !this.site;
-    const scope = new Scope(this.module, site, isOwn ? undefined : this, isOwn ? logOfRunningCall() : this.#log);
+    const { sites, unrecorded = this } = this.module;
+    if (!request) return unrecorded;
+    const isOwn = sites[id]?.role === 'function' || (!this.site && this !== unrecorded);
+    const log = isOwn ? logOfCurrentCall(request) : this.#log;
+    if (!log) return unrecorded;
+
+    const scope = new Scope(this.module, sites[id], isOwn ? undefined : this, log);
     scope.saw(id, undefined);
     for (const [i, value] of variables.entries()) scope.saw(id + 1 + i, value);
     return scope;
   }
 
   saw<Value>(id: number, value: Value): Value {
-    const site = this.module.sites[id];
-    if (site && this.#log && this.#log.length < maxObservations && ++total < maxTotal)
-      this.#log.push({ scope: this, site, value: capture(site, value) });
+    if (!this.#log || !request || this.#log.observations.length >= this.#log.limit) return value;
+    const site = this.module.sites[id] as Site;
+    const shown = site.role === 'condition' ? Boolean(value) : value;
+    const text = isWorthShowing(site, shown) ? formatValue(shown, request.room) : '';
+    this.#log.observations.push({ scope: this, site, text, kind: kindOf(shown) });
     return value;
   }
 
-  /** Records the value at a path, unless a getter is on the way. */
-  read(id: number, start: unknown, ...keys: unknown[]): void {
-    if (!this.#log) return;
-    const step = (object: unknown, key: unknown): unknown =>
-      isObject(object) && (typeof key === 'string' || typeof key === 'number') && Object.hasOwn(object, key)
-        ? readField(object, key, unreadable)
-        : unreadable;
-    const value = keys.reduce(step, start);
+  /** Returns a field for `read`, unless a getter would have to run. */
+  at(object: unknown, key: unknown): unknown {
+    if (!this.#log || !isObject(object) || (typeof key !== 'string' && typeof key !== 'number')) return unreadable;
+    return Object.hasOwn(object, key) ? readField(object, key, unreadable) : unreadable;
+  }
+
+  read(id: number, value: unknown): void {
     if (value !== unreadable) this.saw(id, value);
   }
 }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-const anyObject = { text: '', length: undefined };
-
-function capture(site: Site, value: unknown): Observation['value'] {
-  if (site.role === 'result' && site.step) return typeof value === 'number' ? value + site.step : anyObject;
-  if (!isObject(value) && typeof value !== 'function') return value as Observation['value'];
-  // Most of these objects are the state, a message or the world.
-  if (
-    site.role === 'condition' ||
-    site.role === 'field' ||
-    (site.role === 'parameter' && lengthOf(value) === undefined)
-  )
-    return anyObject;
-  return { text: formatValue(value), length: lengthOf(value) };
+function kindOf(value: unknown): Observation['kind'] {
+  if (!isObject(value)) return 'primitive';
+  if (lengthOf(value) !== undefined) return 'list';
+  return isTail(value) ? 'tail' : 'object';
 }
 
-function logOfRunningCall(): Observation[] | undefined {
-  const call = runningCall();
-  if (call && !logs.has(call)) logs.set(call, []);
-  return call && logs.get(call);
+function isWorthShowing({ role }: Site, value: unknown): boolean {
+  if (typeof value === 'function' || value instanceof Promise) return false;
+  if (value === undefined) return !/^(function|callback|pass)$/.test(role);
+  return !(isObject(value) && (role === 'parameter' || role === 'name') && isMachinery(value));
 }
 
-/** Returns the text of a value, or '' if it was not recorded. */
-export const textOf = ({ value }: Observation): string => (isObject(value) ? value.text : formatValue(value));
+function logOfCurrentCall({ limits }: ValueRequest): ValueLog | undefined {
+  const call = currentCall();
+  const limit = call && limits.get(call.number);
+  if (!call || !limit) return undefined;
+  const log = logs.get(call) ?? { observations: [], limit, counts: new Map(), hasLaterCode: false };
+  log.hasLaterCode ||= !isCallRunning();
+  logs.set(call, log);
+  return log;
+}

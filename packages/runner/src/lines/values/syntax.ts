@@ -1,21 +1,34 @@
 /** Answers questions about the syntax of the student's code. */
-import type { AnyNode } from 'acorn';
+import type { AnyNode, AssignmentExpression, UpdateExpression } from 'acorn';
 
 export const isFunction = (node: AnyNode): boolean => node.type.includes('Function');
 
 export const isLoop = (node: AnyNode): boolean => /^(For|While|DoWhile)/.test(node.type);
 
+/** Returns whether the node is an expression whose value says something. The fields of an object stand for the object. */
+export const isValue = ({ type }: AnyNode): boolean =>
+  /(Expression|Literal|^Identifier)$/.test(type) && !/Object|Function|Class/.test(type);
+
 export const isComparison = (node: AnyNode): boolean =>
   node.type === 'BinaryExpression' && /^([<>]=?|[=!]==?|in)$/.test(node.operator);
 
-export const isArithmetic = (node: AnyNode): boolean => node.type === 'BinaryExpression' && !isComparison(node);
-
-/** `list || []` and `count ?? 0` choose a default value, and are no conditions. */
-export function isCondition(node: AnyNode): boolean {
-  if (node.type === 'UnaryExpression') return node.operator === '!';
-  if (node.type !== 'LogicalExpression') return isComparison(node);
-  return node.operator === '&&' || (node.operator === '||' && !isLiteral(node.right));
+/** Returns whether a comparison only tests the kind of a value: against a string, null or undefined. */
+export function testsKind(node: AnyNode): boolean {
+  const isKind = (side: AnyNode): boolean =>
+    nameOf(side) === 'undefined' ||
+    (side.type === 'Literal' && (side.raw === 'null' || typeof side.value === 'string'));
+  return node.type === 'BinaryExpression' && [node.left, node.right].some(isKind);
 }
+
+export const isTest = (node: AnyNode, parent: AnyNode): boolean =>
+  'test' in parent && parent.test === node && parent.type !== 'SwitchCase';
+
+export const isChange = (node: AnyNode): node is AssignmentExpression | UpdateExpression =>
+  node.type === 'AssignmentExpression' || node.type === 'UpdateExpression';
+
+/** Returns whether a call runs its callback once per item of a list. */
+export const visitsItems = (node: AnyNode): boolean =>
+  /^(forEach|map|flatMap|filter|find\w*|some|every|reduce)$/.test(methodOf(node));
 
 export function isLiteral(node: AnyNode): boolean {
   if (node.type === 'UnaryExpression') return isLiteral(node.argument);
@@ -33,11 +46,6 @@ export function isName(node: AnyNode): boolean {
   return !node.computed && !/^(length|size)$/.test(nameOf(node.property)) && isName(node.object);
 }
 
-export const isComputed = (node: AnyNode): boolean =>
-  node.type === 'ArrayExpression'
-    ? node.elements.some((each) => each && isComputed(each))
-    : !isLiteral(node) && !isName(node);
-
 export const nameOf = (node: AnyNode | null | undefined): string => (node?.type === 'Identifier' ? node.name : '');
 
 /** Returns `sort` for `list.sort()`. */
@@ -48,26 +56,15 @@ export const methodOf = (node: AnyNode | undefined): string =>
 export const receiverOf = (node: AnyNode): AnyNode | undefined =>
   node.type === 'CallExpression' && node.callee.type === 'MemberExpression' ? node.callee.object : undefined;
 
-/** Returns the code of a variable and of the keys that lead from it to the value, if no other code must run for that. */
-export function pathOf(node: AnyNode): string[] | undefined {
-  if (node.type === 'Identifier') return [node.name];
-  if (node.type !== 'MemberExpression' || !nameOf(node.property)) return undefined;
-  const start = pathOf(node.object);
-  return start && [...start, node.computed ? nameOf(node.property) : JSON.stringify(nameOf(node.property))];
-}
-
 /** Returns the variables that a parameter or a declaration binds. */
 export function variablesOf(node: AnyNode | null | undefined): string[] {
   if (node?.type === 'VariableDeclaration') return node.declarations.flatMap(({ id }) => variablesOf(id));
   if (node?.type === 'AssignmentPattern') return variablesOf(node.left);
   if (node?.type === 'ArrayPattern') return node.elements.flatMap(variablesOf);
+  if (node?.type === 'ObjectPattern') return node.properties.flatMap(variablesOf);
+  if (node?.type === 'Property') return variablesOf(node.value);
+  if (node?.type === 'RestElement') return variablesOf(node.argument);
   return node?.type === 'Identifier' ? [node.name] : [];
-}
-
-/** Returns whether the statement ends by leaving its function or its pass. */
-export function leaves(node: AnyNode | undefined): boolean {
-  if (node?.type === 'BlockStatement') return leaves(node.body.at(-1));
-  return /^(Return|Continue|Break|Throw)/.test(node?.type ?? '');
 }
 
 /** Returns whether an error message such as "a.b is not a function" can quote `child`. The copy must fail with the same message. */

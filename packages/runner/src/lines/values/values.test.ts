@@ -1,11 +1,11 @@
 import { callsOfRun, recordCalls, startRecording, stopRecording } from '@weekend/protocol/execution';
 import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
-import { withValues } from '../../grade/explain-values.ts';
+import { explainCall, withValues } from '../../grade/explain-values.ts';
 import { instrument } from '../instrument.ts';
-import { chooseRows } from './choose-rows.ts';
 import { formatValue } from './format-value.ts';
-import { installValueRecorder, recordingValues } from './record-values.ts';
+import { type FailingRun, recordAllCalls, recordReportedCall } from './record-calls.ts';
+import { installValueRecorder } from './record-values.ts';
 
 afterEach(stopRecording);
 
@@ -13,108 +13,149 @@ type Stage = { f(...args: unknown[]): unknown };
 
 const load = (source: string): Stage => new Function(`${source}\nreturn { f };`)();
 
-/** In `code`, each ` | ` is a line break. Returns the rows of the first call of `f`, each after the number of its line. */
-async function rowsOf(code: string, run: (stage: Stage) => unknown = ({ f }) => f(), failure = ''): Promise<string[]> {
+type Run = (stage: Stage) => unknown;
+
+/** In `code`, each ` | ` is a line break. */
+async function failingRun(code: string, run: Run = ({ f }) => f()): Promise<FailingRun> {
   const texts = code.split(' | ');
   startRecording();
   installValueRecorder();
-  const stage = recordCalls(load(instrument(texts.join('\n'), 'f.ts', 'values')));
-  await recordingValues(async () => run(stage));
-  const [call] = callsOfRun() ?? [];
-  const lines = texts.map((text, i) => ({ file: 'f.ts', line: i + 1, text }));
-  const values = call && { name: 'f', isLast: true, rows: chooseRows(call, lines, failure) };
-  const shown = withValues({ functions: ['f'], passes: true, changes: [], lines }, values, []).code?.lines ?? [];
-  return shown.flatMap(({ line, values }) => (values ? `${line} ${values}` : []));
+  const stage = load(instrument(texts.join('\n'), 'f.ts', 'values'));
+  const repeat = async () => {
+    startRecording();
+    await run(recordCalls(stage));
+    return { report: { message: '', story: [], calls: callsOfRun() }, randomOptions: { seed: 1, seeds: 1 } };
+  };
+  return { report: (await repeat()).report, sources: { 'f.ts': texts }, repeat };
+}
+
+/** Returns all values of the first call of `f`, each run after the number of its line. */
+async function runsOf(code: string, run?: Run): Promise<string[]> {
+  const [call] = (await recordAllCalls(await failingRun(code, run))) ?? [];
+  return (call ? explainCall(call) : []).flatMap(({ line, runs }) => runs.map((text) => `${line} ${text}`));
+}
+
+/** Returns the rows of a report, the best one first. */
+async function rowsOf(code: string): Promise<string[]> {
+  const call = await recordReportedCall(await failingRun(code), ['f']);
+  const lines = withValues({ functions: ['f'], passes: true, changes: [], lines: call?.lines ?? [] }, call).code?.lines;
+  return (call?.rows ?? []).map(({ line }) => `${line} ${lines?.find((each) => each.line === line)?.values}`);
 }
 
 test.each([
   [
-    'the helper that decided, with its arguments by name',
-    'function f() { | if (isBehind(1, 5)) return; | } | function isBehind(t, i) { | if (t !== 1 + 2) return t < 1 + 2; | }',
-    ['4 t = 1, i = 5', '5 t = 1, 1 + 2 = 3 → returns true'],
+    'a helper with its arguments',
+    'function f() { | if (isBehind(1, 5)) return; | } | function isBehind(t, i) { | return t < i + 2; | }',
+    ['2 isBehind(1, 5) = true', '4 t = 1, i = 5', '5 t = 1, i = 5, i + 2 = 7 → returns true'],
   ],
   [
-    'only the clause that decided, and no helper of another clause',
-    'function f(n = 1) { | const a = isSmall(n); | const b = n * 2 > 5; | if (a && b) return; | } | function isSmall(x) { | return x < 9; }',
-    ['3 n * 2 = 2 → b = false'],
+    'each pass of a loop, with the test that ends it',
+    'function f() { | let sum = 0; | for (let i = 1; i < 3; i++) { | sum += i; } }',
+    [
+      '3 pass 1 of 2: i = 1 → the condition is true',
+      '3 pass 2 of 2: i = 2 → the condition is true',
+      '3 i = 3 → the condition is false',
+      '4 pass 1 of 2: i = 1 → sum = 1',
+      '4 pass 2 of 2: i = 2 → sum = 3',
+    ],
   ],
   [
-    'no literal, no passed guard, no unused variable and no `undefined`',
-    'function f(m = { term: 1 }) { | if (m.term < 0) return; | const one = 1; | const unused = one + 1; | return undefined; }',
-    [],
-  ],
-  [
-    'a guard that passed, if it is the last decision',
-    'function f(votes = [1, 2]) { | if (votes.length < 4 / 2) return; | }',
-    ['2 votes.length = 2, 4 / 2 = 2 → false'],
-  ],
-  [
-    'a tested flag only with the values that it comes from',
-    'function f(s = { vote: null, n: 1 }) { | const free = s.vote === null; | const big = s.n > 0; | if (!free) return; | if (!big) return; }',
-    ['3 s.n = 1 → big = true'],
-  ],
-  [
-    'no arguments of a helper that only sends them',
-    'function f(w = { send() {} }) { | const reply = (ok, index) => | w.send("n2", { ok, index }); | reply(true, 3); }',
-    [],
-  ],
-  ['a list after its sort', 'function f(all = [3, 12]) { | all.sort(); | all.length = 0; }', ['2 all = [12, 3]']],
-  [
-    'a list before and after its filter',
-    'function f(s = { a: [1, 2] }) { | s.a = s.a.filter((x) => x > 1); }',
-    ['2 s.a = [1, 2] → s.a = [2]'],
-  ],
-  [
-    'the comparison of a search',
-    'function f(all = [{ n: 1 }, { n: 2 }]) { | all.find((x) => x.n === 1 + 1); }',
-    ['2 pass 1 of 2: x.n = 1, 1 + 1 = 2 → returns false; pass 2 of 2: x.n = 2, 1 + 1 = 2 → returns true'],
-  ],
-  [
-    'the computed fields of a message',
-    'function f(n = 1, world = { send() {} }) { | world.send("n2", { kind: "A", n, next: n + 1 }); }',
-    ['2 next = 2'],
-  ],
-  [
-    'the passes of a loop, with the first and the last one',
-    'function f(sum = 0) { | for (let i = 0; i < 3; i++) { | sum += i; } }',
-    ['2 3 passes (i = 0 … i = 2)', '3 pass 1 of 3: sum = 0; pass 3 of 3: sum = 3'],
-  ],
-  [
-    'that a loop ended early',
-    'function f() { | for (const key of Object.keys({ a: 1, b: 2 })) { | return; } }',
-    ['2 1 pass (key = "a"), Object.keys({ a: 1, b: 2 }).length = 2'],
-  ],
-  [
-    'the field that a changed variable was copied from',
-    'function f(s = { next: 8 }) { | let next = s.next; | next--; }',
-    ['3 next = 7, s.next = 8'],
-  ],
-  [
-    'the last call of a helper, and says so',
+    'each call of a helper',
     'function f() { | twice(1); | twice(2); } | function twice(x) { | return x * 2; }',
-    ['5 call 2 of 2: returns 4'],
+    [
+      '4 call 1 of 2: x = 1',
+      '4 call 2 of 2: x = 2',
+      '5 call 1 of 2: x = 1 → returns 2',
+      '5 call 2 of 2: x = 2 → returns 4',
+    ],
   ],
   [
-    'at most four rows',
-    'function f(x = 0) { | x += 1; | x += 1; | x += 1; | x += 1; | x += 1; }',
-    ['3 x = 2', '4 x = 3', '5 x = 4', '6 x = 5'],
+    'a list before and after its filter, and each test',
+    'function f() { | let a = [1, 2]; | a = a.filter((x) => x > 1); }',
+    ['3 pass 1 of 2: x = 1 → returns false', '3 pass 2 of 2: x = 2 → returns true', '3 a = [1, 2] → a = [2]'],
   ],
-  ['nothing of a call with too many values', 'function f(x = 0) { | while (x < 5000) | x++; }', []],
-])('shows %s', async (_what, code, rows) => {
+  [
+    'the fields of a message, and nothing of the world',
+    'function f(n = 1, world = { send() {} }) { | world.send("n2", { kind: "A", n, next: n + 1 }); }',
+    ['1 n = 1', '2 n = 1 → n: 1, next: 2'],
+  ],
+  [
+    'the variables of a pattern',
+    'function f({ m } = { m: { a: 1, b: [2] } }) { | const { a, b: [c] } = m; }',
+    ['1 m = {a: 1, b: [2]}', '2 a = 1, c = 2'],
+  ],
+  [
+    'what a byte stores',
+    'function f() { | const [b] = [Uint8Array.of(255)]; | b[0]++; | b[0] -= 1; }',
+    ['2 b = [255]', '3 b[0] = 0', '4 b[0] = 255'],
+  ],
+  [
+    'the value that `??=` has kept',
+    'function f() { | const s = { n1: 7 }; | s.n1 ??= 1; | s["n" + 1] ??= 1; }',
+    ['3 s.n1 = 7'],
+  ],
+  [
+    'the spaces of a string, also in the code',
+    'function f() { | if ("a  b".trim() > "") return; }',
+    ['2 "a  b".trim() = "a  b" → the condition is true'],
+  ],
+])('a call shows %s', async (_what, code, runs) => {
+  expect(await runsOf(code)).toEqual(runs);
+});
+
+test.each([
+  [
+    'a guard that passed before a later assignment',
+    'function f(a = 1, b = 2) { | if (a > b) return; | a = b + 1; }',
+    ['2 a = 1, b = 2 → false', '3 b = 2 → a = 3'],
+  ],
+  [
+    'the last comparison first, and the test of a kind last',
+    'function f(a = 1, k = "x") { | if (a > 5) return; | if (a > 6) return; | if (k === "y") return; }',
+    ['3 a = 1 → the condition is false', '2 a = 1 → the condition is false', '4 k = "x" → the condition is false'],
+  ],
+  [
+    'the first and the last pass',
+    'function f(sum = 0) { | for (const i of [1, 2, 3]) { | sum += i; } }',
+    ['3 pass 1 of 3: i = 1 → sum = 1; pass 3 of 3: i = 3 → sum = 6'],
+  ],
+  [
+    'no promise, and no tail of a saved list',
+    'function f() { | const p = Promise.resolve(); | const all = [p]; | const tail = Object({ from: 1, items: [] }); }',
+    [],
+  ],
+  ['nothing of a call with too many values', 'function f(x = 0) { | while (x < 50000) | x++; }', []],
+])('a report ranks %s', async (_what, code, rows) => {
   expect(await rowsOf(code)).toEqual(rows);
 });
 
-test('shows a passed guard and a plain save only if the failure is about them', async () => {
-  const code =
-    'function f(s = { votedFor: "n2" }, w = { save() {} }) { | if (s.votedFor === s.me) return; | w.save({ a: s.votedFor }); }';
-  expect(await rowsOf(code)).toEqual([]);
-  expect(await rowsOf(code, undefined, '`votedFor`')).toEqual(['2 s.votedFor = "n2", s.me = undefined → false']);
-  expect(await rowsOf(code, undefined, 'on its disk')).toEqual(['3 a = "n2"']);
+test('a call with too many values says so, and still counts all its passes', async () => {
+  const [call] = (await recordAllCalls(await failingRun('function f(x = 0) { | while (x < 50000) | x++; }'))) ?? [];
+  expect(call?.isCut).toBe(true);
+  expect(call && explainCall(call).at(-1)?.runs[0]).toBe('pass 1 of 50000: x = 1');
+});
+
+test('a failure that does not repeat has no calls', async () => {
+  const run = await failingRun('function f(x = 0) { | x++; }');
+  expect(await recordAllCalls({ ...run, repeat: async () => undefined })).toBeUndefined();
 });
 
 test('async code keeps the values of its own call, although another call has started', async () => {
-  const code = 'async function f(x) { | await 0; | x += 1; | later(x); } | function later(y) { | y *= 2; }';
-  expect(await rowsOf(code, ({ f }) => Promise.all([f(1), f(10)]))).toEqual(['3 x = 2']);
+  const code = 'async function f(x) { | await 0; | x += 1; }';
+  expect(await runsOf(code, ({ f }) => Promise.all([f(1), f(10)]))).toEqual(['1 x = 1', '3 x = 2']);
+});
+
+test('the keys of a large table are listed only once', async () => {
+  let listings = 0;
+  const entries = Object.fromEntries(Array.from({ length: 2000 }, (_, i) => [`k${i}`, i]));
+  const table = new Proxy(entries, {
+    ownKeys: (target) => {
+      listings++;
+      return Reflect.ownKeys(target);
+    },
+  });
+  await runsOf('function f(table) { | for (let i = 0; i < 99; i++) if (i in table) return; }', ({ f }) => f(table));
+  expect(listings).toBe(1);
 });
 
 test.each([
@@ -129,6 +170,12 @@ test.each([
   'class A { #x = 1 < 2; static y = [1].find((x) => x > 0); has(o) { return #x in o && this.#x } } return [new A().has(new A()), A.y]',
   'function* g() { for (const x of [1, 2]) runs += (yield x + 1) ?? 0 } return [...g()]',
   'const g = async (x) => (await x) + 1; for await (const x of [g(1)]) runs += x; return runs',
+  'const { a = runs++, ...rest } = { b: 1 }, [c, , d = 2] = [a]; return [a, rest, c, d, runs]',
+  'class A { #n = 0; get #m() { return runs++ } set #m(x) {} f() { this.#n++; this.#m = this.#n + 1; return runs } } return new A().f()',
+  'const s = { a: 1 }; delete s.a; let g; g ??= () => 1; return [s, g.name, typeof missing, String.raw`a`, { __proto__: s }]',
+  'switch (runs) { case runs: runs++ } const a = [1, 2]; [a[0], a[1]] = [a[1], a[0]]; return a',
+  `return \`a\${runs + 1}b\${runs}\``,
+  'const s = {}; s.a.b = runs + 1',
   'const s = { a: 1 }; s.a.push(1)',
   'const s = { a: [1, 1] }; s.a[0 + 1].includes(1)',
   'const s = { a: 1 }; for (const x of s.a);',
@@ -139,19 +186,24 @@ test.each([
   const source = `async function f() { let runs = 0; ${body} }`;
   const settle = ({ f }: Stage): Promise<unknown> => Promise.resolve(f()).catch(String);
   let result: unknown;
-  await rowsOf(source, async (stage) => (result = await settle(stage)));
+  await runsOf(source, async (stage) => (result = await settle(stage)));
   expect(result).toEqual(await settle(load(source)));
 });
 
 test.each([
   [0.1 + 0.2, '0.3000…'],
   ['a\n\u001b[2J', '"a\\n\\u001b[2J"'],
+  ['\u009b2J\u202e', '"\\u{9b}2J\\u{202e}"'],
+  [{ '\u001b\u2066': 1 }, '{\\u{1b}\\u{2066}: 1}'],
+  [new (class extends Map<string, boolean> {})([['n1', true]]), 'Map {["n1", true]}'],
+  [new Error('lost'), '{…}'],
+  [{}, '{}'],
   [new Set([1, 2]), 'Set {1, 2}'],
   [Uint8Array.of(1, 2), '[1, 2]'],
   [Object.assign([], { 3: 'a' }), '[<3 empty>, "a"]'],
   [Object.defineProperty({}, 'a', { enumerable: true, get: expect.unreachable }), '{a: [Getter]}'],
 ])('formats value %#', (value, text) => {
-  expect(formatValue(value)).toBe(text);
+  expect(formatValue(value, 56)).toBe(text);
 });
 
 test('each value is short, also one that contains itself', async () => {
@@ -165,7 +217,7 @@ test('each value is short, also one that contains itself', async () => {
   const isShort = (value: unknown): boolean => {
     const list = [value];
     list.push(list);
-    return formatValue(list).length <= 160;
+    return formatValue(list, 56).length <= 160;
   };
   await fc.assert(fc.property(anything, isShort), { seed: 1 });
 });
