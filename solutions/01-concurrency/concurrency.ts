@@ -26,6 +26,7 @@ export const concurrency: Concurrency = {
   async oneAfterAnother<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     // stub: run the tasks one after another
     const results: T[] = [];
+    // why: `await` pauses the loop, so the next task starts only when this one has finished.
     for (const task of tasks) results.push(await task());
     return results;
   },
@@ -37,6 +38,7 @@ export const concurrency: Concurrency = {
    */
   async allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     // stub: start all tasks at once, and wait for their results
+    // why: `map` starts every task before the first wait, so the tasks wait at the same time.
     return Promise.all(tasks.map((task) => task()));
   },
 
@@ -113,6 +115,7 @@ export const concurrency: Concurrency = {
   /** Reads the cell and writes the value plus 1, without any protection. Finishes after the write. */
   async incrementUnsafely(cell: Cell): Promise<void> {
     // stub: increment the cell without a lock
+    // why: This race is intended: two callers can read the same value, and then one increment is lost.
     const value = await cell.read();
     await cell.write(value + 1);
   },
@@ -121,6 +124,7 @@ export const concurrency: Concurrency = {
   /** Like `incrementUnsafely`, but no update is lost: every function that changes the cell holds `lock`. */
   async incrementSafely(cell: Cell, lock: Mutex): Promise<void> {
     // stub: increment the cell while you hold the lock
+    // why: The lock covers both the read and the write, so no other caller can read the old value between them.
     await lock.run(() => concurrency.incrementUnsafely(cell));
   },
 

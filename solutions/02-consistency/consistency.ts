@@ -32,6 +32,7 @@ export const consistency: Consistency = {
   newest(a, b) {
     // stub: choose the newer of two versions
     if (a.time !== b.time) return a.time > b.time ? a : b;
+    // why: With equal times and no common rule, two replicas could each keep their own version forever.
     return a.writer > b.writer ? a : b;
   },
 
@@ -49,6 +50,7 @@ export const consistency: Consistency = {
     // stub: store a value, and reply without waiting for another replica
     const { id, key, value } = put;
     state.entries[key] = successor(state.entries[key], value, state.me, world.now);
+    // why: The reply waits for no other replica, so a write succeeds during a partition. Other replicas are behind.
     world.send(client, { kind: 'Reply', id, value: null });
   },
 
@@ -56,6 +58,7 @@ export const consistency: Consistency = {
   /** Called every 100 ms. Send this replica's data to the others. */
   onGossipTimer(state, world) {
     // stub: send the data of this replica to the other replicas
+    // why: Each round sends all entries, so the next round makes up for a lost message.
     for (const peer of state.peers) world.send(peer, { kind: 'Gossip', entries: state.entries });
   },
 
@@ -63,6 +66,7 @@ export const consistency: Consistency = {
   /** Another replica has sent its data, which may be old. */
   onGossip(state, _from, gossip, _world) {
     // stub: merge the data that another replica sent
+    // why: Gossip can be old. If it replaced the entries without a comparison, it would undo newer writes.
     for (const [key, version] of Object.entries(gossip.entries)) merge(state.entries, key, version);
   },
 
@@ -236,6 +240,7 @@ export const consistency: Consistency = {
  * be lost on its own replica.
  */
 function successor(known: Version | undefined, value: Value, writer: Address, now: number): Version {
+  // why: This replica's clock can be behind. With `now` alone, the new write could lose to the version it replaces.
   return { value, time: Math.max(now, (known?.time ?? 0) + 1), writer };
 }
 

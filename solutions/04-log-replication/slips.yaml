@@ -57,7 +57,8 @@ guard-with-and:
 local-variable-lowered:
   step: 5
   replace: |-
-    const [next = 1, match = 0] = [state.role.nextIndex[from], state.role.matchIndex[from]];
+    const next = state.role.nextIndex[from] ?? 1;
+    const match = state.role.matchIndex[from] ?? 0;
     if (message.success) {
       state.role.matchIndex[from] = Math.max(match, message.matchIndex);
       state.role.nextIndex[from] = Math.max(next, message.matchIndex + 1);

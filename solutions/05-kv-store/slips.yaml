@@ -16,9 +16,10 @@ no-return-for-retry:
 no-return-after-push:
   step: 4
   replace: |-
-    const answer: Answer = { kind: 'not-leader', leader: null };
-    if (readIndex === null) world.send(from, { kind: 'Reply', id, answer });
-    else state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
+    if (readIndex === null) {
+      const answer: Answer = { kind: 'not-leader', leader: null };
+      world.send(from, { kind: 'Reply', id, answer });
+    } else state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
     return;
   with: |-
     if (readIndex !== null) {

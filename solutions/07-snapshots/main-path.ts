@@ -4,6 +4,7 @@ import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } 
 export const snapshots: Snapshots = {
   // step 1
   take(state) {
+    // why: §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
     const lastIndex = state.lastApplied;
     if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
     const { members } = membersAt(state, lastIndex);
@@ -12,6 +13,7 @@ export const snapshots: Snapshots = {
 
   // step 2
   onWritten(state, snapshot, world) {
+    // why: Entries can arrive while the snapshot is written. It does not contain them, so the log must keep them.
     state.log = logAfter(snapshot, entriesAfter(state.log, snapshot.lastIndex));
     state.snapshot = snapshot;
     world.save({ snapshot, log: state.log });
@@ -20,6 +22,7 @@ export const snapshots: Snapshots = {
   // step 3
   onRestored(state, snapshot) {
     state.kv.machine = machineOf(snapshot.chunks);
+    // why: The snapshot's entries are committed and applied. Later entries may still be replaced, so they must wait.
     state.lastApplied = snapshot.lastIndex;
     state.commitIndex = snapshot.lastIndex;
   },
@@ -32,6 +35,7 @@ export const snapshots: Snapshots = {
     // step 6
     const next = state.role.nextChunk?.[peer];
     // step 6
+    // why: A request for a part of an older snapshot is useless now, so the transfer restarts at part 0.
     const chunk = next?.lastIndex === snapshot.lastIndex ? next.chunk : 0;
     const part = { chunk, chunkCount: chunks.length, data: chunks[chunk] ?? '' };
     world.send(peer, { kind: 'InstallSnapshot', term: state.currentTerm, leaderId: state.me, snapshot, ...part });
@@ -42,12 +46,15 @@ export const snapshots: Snapshots = {
     const term = state.currentTerm;
     const { lastIndex, lastTerm } = message.snapshot;
     // step 5
+    // why: Figure 13, rule 1: an outdated leader could interrupt the transfer from the current leader.
     if (message.term < term) {
       world.send(from, { kind: 'InstallSnapshotReply', term, lastIndex, nextChunk: 0 });
       return;
     }
+    // why: Figure 13, rule 6: a log with the snapshot's last entry stays. The leader may have counted later entries.
     if (termAt(state.log, lastIndex) !== lastTerm) {
       // step 6
+      // why: Parts of different snapshots must not be mixed, or the restored data would be damaged.
       if (state.receiving?.term !== term || state.receiving.lastIndex !== lastIndex) delete state.receiving;
       // step 6
       state.receiving ??= { term, lastIndex, chunks: [] };
@@ -55,6 +62,7 @@ export const snapshots: Snapshots = {
       // step 6
       const { chunks } = state.receiving;
       // step 6
+      // why: Parts can be repeated or lost, so only the next part is stored.
       if (message.chunk === chunks.length) chunks.push(message.data);
       // step 6
       if (chunks.length < message.chunkCount) {
@@ -64,6 +72,7 @@ export const snapshots: Snapshots = {
       // step 6
       delete state.receiving;
       state.snapshot = { ...message.snapshot, chunks };
+      // why: Figure 13, rule 7: this log ends before the snapshot or conflicts with it, so none of its entries stays.
       state.log = logAfter(state.snapshot, []);
       snapshots.onRestored(state, state.snapshot);
       world.save({ snapshot: state.snapshot, log: state.log });

@@ -27,6 +27,7 @@ export const secretSharing: SecretSharing = {
   interpolate(points, x) {
     let sum = 0;
     for (const point of points) {
+      // why: Lagrange's formula: this term is `point.y` at its own point, and 0 at all others. XOR is the subtraction.
       let term = point.y;
       for (const other of points.filter((each) => each !== point))
         term = secretSharing.divide(secretSharing.multiply(term, x ^ other.x), point.x ^ other.x);
@@ -38,11 +39,16 @@ export const secretSharing: SecretSharing = {
   // step 3
   split(secret, shares, threshold, random) {
     // step 4
+    // why: With a threshold of 1, each share is the secret. With too few shares, the secret is lost.
+    // why: Each share needs its own x, and a byte has only 255 values besides 0.
     if (secret.length === 0 || threshold < 2 || threshold > shares || shares > 255) throw new Error('Cannot split');
+    // why: Shamir: `threshold` points determine a polynomial of this degree. With fewer, every secret is possible.
     const size = threshold - 1;
     // step 3 to 4 only: const polynomials = secret.map((byte) => [byte, ...random.slice(0, size)]);
     // step 5
+    // why: Each byte needs its own random coefficients. Otherwise, one share would show which bytes are equal.
     const polynomials = secret.map((byte, i) => [byte, ...random.slice(i * size, (i + 1) * size)]);
+    // why: The shares begin at x = 1, because the value at x = 0 is the secret.
     const xs = Array.from({ length: shares }, (_, i) => i + 1);
     return xs.map((x) => [...polynomials.map((each) => secretSharing.evaluate(each, x)), x]);
   },
@@ -55,6 +61,7 @@ export const secretSharing: SecretSharing = {
     // step 4
     if (shares.some((share) => share.length !== length + 1)) throw new Error('Cannot combine: different lengths');
     // step 4
+    // why: Two shares with the same x would make Lagrange's formula divide by 0.
     if (new Set(shares.map((share) => share[length])).size < shares.length) throw new Error('Cannot combine: same x');
     const pointsOf = (i: number) => shares.map((share) => ({ x: share[length] ?? 0, y: share[i] ?? 0 }));
     return Array.from({ length }, (_, i) => secretSharing.interpolate(pointsOf(i), 0));
@@ -66,5 +73,6 @@ export const secretSharing: SecretSharing = {
 };
 
 function double(byte: number): number {
+  // why: GF(256) reduces a result by 0x11b, as AES does. So it stays a byte, and each byte except 0 has an inverse.
   return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
 }

@@ -13,6 +13,8 @@ export const scheduling: Scheduling = {
   /** Returns the mean of the scores that apply: bin packing, anti-affinity, affinity. The formulas are in README.md. */
   score(machine: Machine, task: Task): number {
     // stub: calculate how suitable a machine is for a task
+    // why: Borg §3.2: tight packing keeps other machines free for large tasks. The formula itself is Nomad's.
+    // why: It uses both resources, because free CPU is useless on a machine without free memory.
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
     // step 1 only: return (20 - 10 ** freeCpu - 10 ** freeMemory) / 18;
@@ -22,6 +24,7 @@ export const scheduling: Scheduling = {
     // step 2
     const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
     // step 2
+    // why: If the tasks of a job share a machine, one failure stops them all.
     if (collisions > 0) scores.push(-(collisions + 1) / task.count);
 
     // step 2
@@ -41,6 +44,7 @@ export const scheduling: Scheduling = {
     // stub: choose the best of a few machines that have room for the task
     const candidates: { id: string; score: number }[] = [];
     for (const machine of machines) {
+      // why: Borg §3.4: scoring every machine takes too long. The best of a random sample is usually good enough.
       if (candidates.length === limit) break;
       if (scheduling.fits(machine, task)) candidates.push({ id: machine.id, score: scheduling.score(machine, task) });
     }
@@ -51,11 +55,13 @@ export const scheduling: Scheduling = {
   /** Starts the tasks that fit, the highest priority first, then in order of arrival. Updates the machines. */
   schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
     // stub: start the tasks in the queue that fit on a machine
+    // why: Borg §3.2: in order of arrival, an unimportant task could take the last room from an important one.
     const byPriority = [...queue].sort((a, b) => b.priority - a.priority);
     return byPriority.flatMap((task) => {
       const id = scheduling.select(machines, task, limit);
       const machine = machines.find((each) => each.id === id);
       if (!machine) return [];
+      // why: The task takes its resources at once. Otherwise, the next task could be given the same room.
       start(machine, task);
       return [{ task, machine: machine.id }];
     });
@@ -66,6 +72,7 @@ export const scheduling: Scheduling = {
   finish(machine: Machine, taskId: string): void {
     // stub: remove a finished task from its machine, and free its resources
     const task = machine.tasks.find(({ id }) => id === taskId);
+    // why: The end of a task can be reported twice, but its resources must be freed only once.
     if (!task) return;
     machine.tasks = machine.tasks.filter((other) => other !== task);
     machine.freeCpu += task.cpu;
@@ -81,12 +88,14 @@ export const scheduling: Scheduling = {
     for (const placement of plan) {
       const { task } = placement;
       const machine = cell[placement.machine];
+      // why: Omega §3.4: the plan comes from an outdated copy, so another scheduler may have taken the room.
       if (machine && scheduling.fits(machine, task)) {
         start(machine, task);
         started.push({ machine, task });
       } else rejected.push(placement);
     }
     if (mode === 'incremental' || rejected.length === 0) return rejected;
+    // why: Omega §3.4: this job needs all of its tasks. A part of it would only occupy resources.
     for (const { machine, task } of started) scheduling.finish(machine, task.id);
     return [...plan];
   },

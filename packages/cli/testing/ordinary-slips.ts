@@ -10,7 +10,7 @@ import { parse } from 'yaml';
 export interface Slip {
   name: string;
   step: number;
-  /** A passage that the step's checkpoint contains once. Its indentation does not matter. */
+  /** A passage that the step's checkpoint contains once. Indentation and comments do not matter. */
   replace: string;
   with: string;
 }
@@ -36,7 +36,9 @@ export async function gradeSlip(stage: Stage, slip: Slip): Promise<Grade> {
 
 function editCheckpoint(stage: Stage, slip: Slip): string {
   const lines = slip.replace.split('\n').map((line) => line.trim().replaceAll(/\W/g, '\\$&'));
-  const parts = readFileSync(checkpointFile(stage, slip.step), 'utf8').split(new RegExp(lines.join('\\s+')));
+  // A student's file does not have the checkpoint's reasons, and a reason could describe the code that the slip replaces.
+  const code = readFileSync(checkpointFile(stage, slip.step), 'utf8').replaceAll(/^ *\/\/.*\n/gm, '');
+  const parts = code.split(new RegExp(lines.join('\\s+')));
   if (parts.length !== 2)
     throw new Error(`Cannot make the slip ${slip.name}: its checkpoint has the passage ${parts.length - 1} times.`);
   return parts.join(slip.with);

@@ -18,11 +18,13 @@ import { notWritten } from '@weekend/protocol';
 export const concurrency: Concurrency = {
   async oneAfterAnother<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     const results: T[] = [];
+    // `await` pauses the loop, so the next task starts only when this one has finished.
     for (const task of tasks) results.push(await task());
     return results;
   },
 
   async allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
+    // `map` starts every task before the first wait, so the tasks wait at the same time.
     return Promise.all(tasks.map((task) => task()));
   },
 

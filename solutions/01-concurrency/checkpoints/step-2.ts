@@ -1,4 +1,7 @@
-/** A correct file after step 2. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 2. `npm run stubs` generates it.
+ * The further steps are solved in ../concurrency.ts.
+ */
 
 import type {
   Account,
@@ -18,20 +21,24 @@ import { notWritten } from '@weekend/protocol';
 export const concurrency: Concurrency = {
   async oneAfterAnother<T>(tasks: readonly Task<T>[]): Promise<T[]> {
     const results: T[] = [];
+    // `await` pauses the loop, so the next task starts only when this one has finished.
     for (const task of tasks) results.push(await task());
     return results;
   },
 
   async allAtOnce<T>(tasks: readonly Task<T>[]): Promise<T[]> {
+    // `map` starts every task before the first wait, so the tasks wait at the same time.
     return Promise.all(tasks.map((task) => task()));
   },
 
   async incrementUnsafely(cell: Cell): Promise<void> {
+    // This race is intended: two callers can read the same value, and then one increment is lost.
     const value = await cell.read();
     await cell.write(value + 1);
   },
 
   async incrementSafely(cell: Cell, lock: Mutex): Promise<void> {
+    // The lock covers both the read and the write, so no other caller can read the old value between them.
     await lock.run(() => concurrency.incrementUnsafely(cell));
   },
 

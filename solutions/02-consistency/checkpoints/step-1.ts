@@ -20,6 +20,7 @@ import { notWritten } from '@weekend/protocol';
 export const consistency: Consistency = {
   newest(a, b) {
     if (a.time !== b.time) return a.time > b.time ? a : b;
+    // With equal times and no common rule, two replicas could each keep their own version forever.
     return a.writer > b.writer ? a : b;
   },
 
@@ -31,6 +32,7 @@ export const consistency: Consistency = {
   onEventualPut(state, client, put, world) {
     const { id, key, value } = put;
     state.entries[key] = successor(state.entries[key], value, state.me, world.now);
+    // The reply waits for no other replica, so a write succeeds during a partition. Other replicas are behind.
     world.send(client, { kind: 'Reply', id, value: null });
   },
 
@@ -58,5 +60,6 @@ export const consistency: Consistency = {
 };
 
 function successor(known: Version | undefined, value: Value, writer: Address, now: number): Version {
+  // This replica's clock can be behind. With `now` alone, the new write could lose to the version it replaces.
   return { value, time: Math.max(now, (known?.time ?? 0) + 1), writer };
 }

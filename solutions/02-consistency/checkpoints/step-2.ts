@@ -1,4 +1,7 @@
-/** A correct file after step 2. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 2. `npm run stubs` generates it.
+ * The further steps are solved in ../consistency.ts.
+ */
 
 import type {
   Causal,
@@ -20,6 +23,7 @@ import { notWritten } from '@weekend/protocol';
 export const consistency: Consistency = {
   newest(a, b) {
     if (a.time !== b.time) return a.time > b.time ? a : b;
+    // With equal times and no common rule, two replicas could each keep their own version forever.
     return a.writer > b.writer ? a : b;
   },
 
@@ -31,14 +35,17 @@ export const consistency: Consistency = {
   onEventualPut(state, client, put, world) {
     const { id, key, value } = put;
     state.entries[key] = successor(state.entries[key], value, state.me, world.now);
+    // The reply waits for no other replica, so a write succeeds during a partition. Other replicas are behind.
     world.send(client, { kind: 'Reply', id, value: null });
   },
 
   onGossipTimer(state, world) {
+    // Each round sends all entries, so the next round makes up for a lost message.
     for (const peer of state.peers) world.send(peer, { kind: 'Gossip', entries: state.entries });
   },
 
   onGossip(state, _from, gossip, _world) {
+    // Gossip can be old. If it replaced the entries without a comparison, it would undo newer writes.
     for (const [key, version] of Object.entries(gossip.entries)) merge(state.entries, key, version);
   },
 
@@ -64,6 +71,7 @@ export const consistency: Consistency = {
 };
 
 function successor(known: Version | undefined, value: Value, writer: Address, now: number): Version {
+  // This replica's clock can be behind. With `now` alone, the new write could lose to the version it replaces.
   return { value, time: Math.max(now, (known?.time ?? 0) + 1), writer };
 }
 

@@ -5,8 +5,11 @@ import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type St
 export const election: Election = {
   onNewerTerm(state, term, world) {
     state.currentTerm = term;
+    // A vote belongs to one term. If the node kept it, it could not vote in the new term.
     state.votedFor = null;
+    // §5.1: a leader or candidate must step down, or it would act in a term whose votes it never received.
     state.role = { kind: 'follower', leader: null };
+    // Figure 2: without the save, a restarted node would return to a term that is over.
     world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
   },
 

@@ -5,17 +5,24 @@ import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type St
 export const election: Election = {
   onNewerTerm(state, term, world) {
     state.currentTerm = term;
+    // A vote belongs to one term. If the node kept it, it could not vote in the new term.
     state.votedFor = null;
+    // §5.1: a leader or candidate must step down, or it would act in a term whose votes it never received.
     state.role = { kind: 'follower', leader: null };
+    // Figure 2: without the save, a restarted node would return to a term that is over.
     world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
   },
 
   onElectionTimeout(state, world) {
+    // A leader receives no heartbeats. Without this check, its own timeout would end its leadership.
     if (state.role.kind === 'leader') return;
+    // §5.2: an election needs a new term, because the votes of the old term may be used up.
     state.currentTerm += 1;
     state.votedFor = state.me;
+    // Figure 2: without the save, a restarted node would forget that it has voted for itself in this term.
     world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
     state.role = { kind: 'candidate', votes: [state.me] };
+    // §5.2: if no candidate wins, this node must try again. A random timeout makes another tie unlikely.
     world.setTimer('election', electionTimeout.min, electionTimeout.max);
     for (const peer of state.peers)
       world.send(peer, {
@@ -29,10 +36,13 @@ export const election: Election = {
 
   onRequestVote(state, from, message, world) {
     let voteGranted = true;
+    // §5.1: a request of an older term is outdated. It would use up this node's vote in the current term.
     if (message.term < state.currentTerm) voteGranted = false;
+    // §5.2: if a node voted for two candidates, both could win this term. The same candidate may ask again.
     if (state.votedFor !== null && state.votedFor !== from) voteGranted = false;
     if (voteGranted) {
       state.votedFor = from;
+      // Figure 2: without the save, a restarted node could vote for a second candidate in this term.
       world.save({ votedFor: state.votedFor });
     }
     world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted });

@@ -1,22 +1,34 @@
-/** A correct file after step 6. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 6. `npm run stubs` generates it.
+ * The further steps are solved in ../variants/pre-vote.ts, which a starter does not contain.
+ */
 import type { World } from '@weekend/protocol';
 import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
 
 export const election: Election = {
   onNewerTerm(state, term, world) {
+    // A leader lets its election timer run out. Without a new one, this node might never be a candidate again.
+    // Other nodes keep their timer, or a candidate that cannot win could delay their elections forever.
     if (state.role.kind === 'leader') world.setTimer('election', electionTimeout.min, electionTimeout.max);
     state.currentTerm = term;
+    // A vote belongs to one term. If the node kept it, it could not vote in the new term.
     state.votedFor = null;
+    // §5.1: a leader or candidate must step down, or it would act in a term whose votes it never received.
     state.role = { kind: 'follower', leader: null };
+    // Figure 2: without the save, a restarted node would return to a term that is over.
     world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
   },
 
   onElectionTimeout(state, world) {
+    // A leader receives no heartbeats. Without this check, its own timeout would end its leadership.
     if (state.role.kind === 'leader') return;
+    // §5.2: an election needs a new term, because the votes of the old term may be used up.
     state.currentTerm += 1;
     state.votedFor = state.me;
+    // Figure 2: without the save, a restarted node would forget that it has voted for itself in this term.
     world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
     state.role = { kind: 'candidate', votes: [state.me] };
+    // §5.2: if no candidate wins, this node must try again. A random timeout makes another tie unlikely.
     world.setTimer('election', electionTimeout.min, electionTimeout.max);
     for (const peer of state.peers)
       world.send(peer, {
@@ -26,33 +38,47 @@ export const election: Election = {
         lastLogIndex: lastIndex(state.log),
         lastLogTerm: lastTerm(state.log),
       });
+    // In a cluster of one node, no reply ever arrives. The node's own vote is already a majority.
     checkMajority(state, world);
   },
 
   onRequestVote(state, from, message, world) {
     let voteGranted = true;
+    // §5.1: a request of an older term is outdated. It would use up this node's vote in the current term.
     if (message.term < state.currentTerm) voteGranted = false;
+    // §5.2: if a node voted for two candidates, both could win this term. The same candidate may ask again.
     if (state.votedFor !== null && state.votedFor !== from) voteGranted = false;
+    // §5.4.1: a log that ends in an older term can be missing committed entries, even if it is longer.
+    // As the leader, this candidate would overwrite those entries.
     if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
+    // §5.4.1: if both logs end in the same term, the shorter log can be missing committed entries.
     if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
     if (voteGranted) {
       state.votedFor = from;
+      // Figure 2: without the save, a restarted node could vote for a second candidate in this term.
       world.save({ votedFor: state.votedFor });
+      // Figure 2: the new timeout gives the candidate time to win. A refused candidate must not delay this node.
       world.setTimer('election', electionTimeout.min, electionTimeout.max);
     }
     world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted });
   },
 
   onRequestVoteReply(state, from, message, world) {
+    // A reply can arrive after this node has won or given up. Only a candidate has a list of votes.
     if (state.role.kind !== 'candidate') return;
+    // A refusal is no vote. Neither is a vote of an older term: in this term, its sender may choose another node.
     if (!message.voteGranted || message.term !== state.currentTerm) return;
+    // The network can repeat a reply. If a vote counted twice, a minority could elect a leader.
     if (!state.role.votes.includes(from)) state.role.votes.push(from);
     checkMajority(state, world);
   },
 
   onLeaderHeard(state, leader, term, world) {
+    // §5.1: the sender's term is over. Its heartbeats must not keep this node from electing a new leader.
     if (term < state.currentTerm) return;
+    // §5.2: this term already has its leader, so a candidate gives up.
     state.role = { kind: 'follower', leader };
+    // §5.2: without a new timeout, this node would start an election although the leader works.
     world.setTimer('election', electionTimeout.min, electionTimeout.max);
   },
 };
@@ -60,5 +86,6 @@ export const election: Election = {
 function checkMajority(state: State, _world: World<Raft>): void {
   if (state.role.kind !== 'candidate') return;
   const nodes = state.peers.length + 1;
+  // §5.2: two majorities share a node, which votes only once. If half were enough, two candidates could win.
   if (state.role.votes.length > nodes / 2) state.role = { kind: 'leader', nextIndex: {}, matchIndex: {} };
 }

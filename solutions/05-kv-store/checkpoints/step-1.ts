@@ -5,6 +5,8 @@ import { type Answer, type KeyValue, type Raft, type State, sorted } from '@week
 export const kvStore: KeyValue = {
   onRequest(state, from, request, world, propose) {
     const { id, ask } = request;
+    // These three `notWritten` calls, and those of the three `onConfirm…` handlers, stand for further steps.
+    // Until you write them, the node refuses flags, lists, trees and `cas`. No other request needs them.
     if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
     if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
     if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
@@ -39,6 +41,7 @@ function readKey(state: State, world: World<Raft>, key: string): Answer {
   const isLeader = state.role.kind === 'leader';
   const knownLeader = isLeader || (state.role.kind === 'follower' && state.role.leader !== null);
   const sinceContact = state.lastContact === null ? null : world.now - state.lastContact;
+  // With `knownLeader` and `lastContact`, the client of a stale read can judge how outdated the value may be.
   const lastContact = isLeader ? 0 : sinceContact;
   return { kind: 'read', pairs: pair ? [pair] : [], index: state.lastApplied, knownLeader, lastContact };
 }

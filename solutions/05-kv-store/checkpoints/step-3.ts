@@ -5,6 +5,8 @@ import { type Answer, type KeyValue, type Raft, type State, sorted } from '@week
 export const kvStore: KeyValue = {
   onRequest(state, from, request, world, propose) {
     const { id, ask } = request;
+    // These three `notWritten` calls, and those of the three `onConfirm…` handlers, stand for further steps.
+    // Until you write them, the node refuses flags, lists, trees and `cas`. No other request needs them.
     if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
     if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
     if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
@@ -13,9 +15,12 @@ export const kvStore: KeyValue = {
       return;
     }
     const index = propose({ kind: 'write', id, write: ask });
-    const answer: Answer = { kind: 'not-leader', leader: null };
-    if (index === null) world.send(from, { kind: 'Reply', id, answer });
-    else state.kv.writes.push({ from, id, index, term: state.currentTerm });
+    // §8: only a leader can propose, so any other node sends the client away.
+    // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
+    if (index === null) {
+      const answer: Answer = { kind: 'not-leader', leader: null };
+      world.send(from, { kind: 'Reply', id, answer });
+    } else state.kv.writes.push({ from, id, index, term: state.currentTerm });
   },
 
   apply(state, entry, index, world) {
@@ -24,8 +29,12 @@ export const kvStore: KeyValue = {
     }
     const { id, write } = entry.command;
     const { pairs, sessions } = state.kv.machine;
+    // §8: a retry can put a write into the log twice. Only `apply` sees both, in the same order on every node.
+    // A write without a session cannot be recognized, so it is always applied.
     const latest = id.session === null ? null : sorted.find(sessions, id.session);
+    // Applied again, a retry could overwrite a newer write. A lower `seq` is a very late retry.
     if (latest && id.seq <= latest.seq) {
+      // The client may have missed the first reply, and would otherwise retry forever.
       replyToWriter(state, world, index, latest.answer);
       return;
     }
@@ -36,6 +45,7 @@ export const kvStore: KeyValue = {
     const answer: Answer = { kind: 'written', done: true, index };
     replyToWriter(state, world, index, answer);
 
+    // The sessions are part of the replicated state, so the next leader recognizes a retry too.
     if (id.session !== null) sorted.put(sessions, { key: id.session, seq: id.seq, answer, usedAt: index });
   },
 
@@ -52,11 +62,14 @@ function readKey(state: State, world: World<Raft>, key: string): Answer {
   const isLeader = state.role.kind === 'leader';
   const knownLeader = isLeader || (state.role.kind === 'follower' && state.role.leader !== null);
   const sinceContact = state.lastContact === null ? null : world.now - state.lastContact;
+  // With `knownLeader` and `lastContact`, the client of a stale read can judge how outdated the value may be.
   const lastContact = isLeader ? 0 : sinceContact;
   return { kind: 'read', pairs: pair ? [pair] : [], index: state.lastApplied, knownLeader, lastContact };
 }
 
 function replyToWriter(state: State, world: World<Raft>, index: number, answer: Answer): void {
+  // Only the client that waits for this index may get the answer. Later entries may not be committed yet.
+  // A follower applies the same entry, but has no waiting client.
   const writer = state.kv.writes.find((item) => item.index === index);
   if (writer) world.send(writer.from, { kind: 'Reply', id: writer.id, answer });
   state.kv.writes = state.kv.writes.filter((item) => item !== writer);

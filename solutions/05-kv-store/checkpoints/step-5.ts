@@ -1,19 +1,28 @@
-/** A correct file after step 5. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 5. `npm run stubs` generates it.
+ * The further steps are solved in ../kv-store.ts.
+ */
 import { notWritten, type World } from '@weekend/protocol';
 import { type Answer, type KeyValue, type Raft, type State, sorted } from '@weekend/raft';
 
 export const kvStore: KeyValue = {
   onRequest(state, from, request, world, propose) {
     const { id, ask } = request;
+    // These three `notWritten` calls, and those of the three `onConfirm…` handlers, stand for further steps.
+    // Until you write them, the node refuses flags, lists, trees and `cas`. No other request needs them.
     if (ask.kind === 'put' && ask.flags !== 0) notWritten('flags and indexes');
     if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
     if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
     if (ask.kind === 'get') {
+      // §8: this node may have been replaced without knowing it. Only a stale read accepts an outdated value.
       if (ask.mode !== 'stale') {
+        // If this no-op commits, a majority still followed this leader after the read arrived.
         const readIndex = propose({ kind: 'no-op' });
-        const answer: Answer = { kind: 'not-leader', leader: null };
-        if (readIndex === null) world.send(from, { kind: 'Reply', id, answer });
-        else state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
+        // Only a leader can propose. Without a refusal, the client would wait for an entry that does not exist.
+        if (readIndex === null) {
+          const answer: Answer = { kind: 'not-leader', leader: null };
+          world.send(from, { kind: 'Reply', id, answer });
+        } else state.kv.reads.push({ from, id, read: ask, readIndex, round: 0 });
         return;
       }
 
@@ -21,15 +30,21 @@ export const kvStore: KeyValue = {
       return;
     }
     const index = propose({ kind: 'write', id, write: ask });
-    const answer: Answer = { kind: 'not-leader', leader: null };
-    if (index === null) world.send(from, { kind: 'Reply', id, answer });
-    else state.kv.writes.push({ from, id, index, term: state.currentTerm });
+    // §8: only a leader can propose, so any other node sends the client away.
+    // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
+    if (index === null) {
+      const answer: Answer = { kind: 'not-leader', leader: null };
+      world.send(from, { kind: 'Reply', id, answer });
+    } else state.kv.writes.push({ from, id, index, term: state.currentTerm });
   },
 
   apply(state, entry, index, world) {
     if (entry.command.kind === 'no-op') {
+      // Each read waits for its own no-op. An earlier no-op says nothing about the time when the read arrived.
       const reader = state.kv.reads.find((item) => item.readIndex === index);
+      // A read that stayed in the list could get a second reply.
       state.kv.reads = state.kv.reads.filter((item) => item !== reader);
+      // No read waits on a follower, or for the no-op of `onElected`.
       if (reader?.read.kind === 'get')
         world.send(reader.from, { kind: 'Reply', id: reader.id, answer: readKey(state, world, reader.read.key) });
 
@@ -37,8 +52,12 @@ export const kvStore: KeyValue = {
     }
     const { id, write } = entry.command;
     const { pairs, sessions } = state.kv.machine;
+    // §8: a retry can put a write into the log twice. Only `apply` sees both, in the same order on every node.
+    // A write without a session cannot be recognized, so it is always applied.
     const latest = id.session === null ? null : sorted.find(sessions, id.session);
+    // Applied again, a retry could overwrite a newer write. A lower `seq` is a very late retry.
     if (latest && id.seq <= latest.seq) {
+      // The client may have missed the first reply, and would otherwise retry forever.
       replyToWriter(state, world, index, latest.answer);
       return;
     }
@@ -49,17 +68,23 @@ export const kvStore: KeyValue = {
     const answer: Answer = { kind: 'written', done: true, index };
     replyToWriter(state, world, index, answer);
 
+    // The sessions are part of the replicated state, so the next leader recognizes a retry too.
     if (id.session !== null) sorted.put(sessions, { key: id.session, seq: id.seq, answer, usedAt: index });
   },
 
   onElected(_state, _world, propose) {
+    // §8: a new leader learns which old entries are committed only when it commits an entry of its own term.
+    // Without this no-op, stale reads could miss a successful write until the next request adds an entry.
     propose({ kind: 'no-op' });
   },
 
   onDeposed(state, world) {
+    // The next leader may or may not commit a waiting write. `not-leader` would promise that it never happens.
     for (const { from, id } of state.kv.writes) world.send(from, { kind: 'Reply', id, answer: { kind: 'unknown' } });
+    // A read changes nothing, so its client can safely ask another node.
     for (const { from, id } of state.kv.reads)
       world.send(from, { kind: 'Reply', id, answer: { kind: 'not-leader', leader: null } });
+    // The next leader can put other entries at these indexes. A waiting client would get their replies.
     state.kv.writes = [];
     state.kv.reads = [];
   },
@@ -75,11 +100,14 @@ function readKey(state: State, world: World<Raft>, key: string): Answer {
   const isLeader = state.role.kind === 'leader';
   const knownLeader = isLeader || (state.role.kind === 'follower' && state.role.leader !== null);
   const sinceContact = state.lastContact === null ? null : world.now - state.lastContact;
+  // With `knownLeader` and `lastContact`, the client of a stale read can judge how outdated the value may be.
   const lastContact = isLeader ? 0 : sinceContact;
   return { kind: 'read', pairs: pair ? [pair] : [], index: state.lastApplied, knownLeader, lastContact };
 }
 
 function replyToWriter(state: State, world: World<Raft>, index: number, answer: Answer): void {
+  // Only the client that waits for this index may get the answer. Later entries may not be committed yet.
+  // A follower applies the same entry, but has no waiting client.
   const writer = state.kv.writes.find((item) => item.index === index);
   if (writer) world.send(writer.from, { kind: 'Reply', id: writer.id, answer });
   state.kv.writes = state.kv.writes.filter((item) => item !== writer);

@@ -23,10 +23,12 @@ export const logStore: LogStore = {
 };
 
 function keyOf(position: number): string {
+  // The store sorts keys as text. Without the padding, record 10 would come before record 9.
   return String(position).padStart(15, '0');
 }
 
 function encode(changes: object): string {
+  // JSON leaves out a field that is `undefined`. The list of keys keeps such a removal.
   return JSON.stringify([Object.keys(changes), changes]);
 }
 

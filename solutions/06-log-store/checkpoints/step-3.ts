@@ -16,6 +16,7 @@ export const logStore: LogStore = {
     let durable = Promise.resolve();
     function flush(): Promise<void> {
       const value = waiting.splice(0).join('\n');
+      // Raft, Figure 2: without the sync, a power failure could erase a vote that the node has already sent.
       return store.batch([{ type: 'put', key: keyOf(next++), value }], { sync: true });
     }
 
@@ -23,7 +24,9 @@ export const logStore: LogStore = {
       saved,
       async save(changes) {
         waiting.push(encode(changes));
+        // The first waiting save schedules a batch, and later ones share its sync. Only one batch runs at a time.
         if (waiting.length === 1) durable = durable.then(flush);
+        // A save waits for the batch that contains it. The batch that is already running does not.
         await durable;
       },
       async close() {},
@@ -32,10 +35,12 @@ export const logStore: LogStore = {
 };
 
 function keyOf(position: number): string {
+  // The store sorts keys as text. Without the padding, record 10 would come before record 9.
   return String(position).padStart(15, '0');
 }
 
 function encode(changes: object): string {
+  // JSON leaves out a field that is `undefined`. The list of keys keeps such a removal.
   return JSON.stringify([Object.keys(changes), changes]);
 }
 

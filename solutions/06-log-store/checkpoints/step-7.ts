@@ -1,4 +1,7 @@
-/** A correct file after step 7. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 7. `npm run stubs` generates it.
+ * No further step needs code.
+ */
 import { checksum, type LogStore } from '@weekend/log-store';
 import { applyChanges } from '@weekend/protocol';
 
@@ -8,8 +11,10 @@ export const logStore: LogStore = {
     let next = 0;
     let isTorn = false;
     for await (const [key, value] of store.iterator()) {
+      // A power failure can tear only the last record. After a gap or an earlier bad one, synced data is lost.
       if (isTorn || key !== keyOf(next)) throw new Error(`Cannot open the log: record ${next} is damaged or missing`);
       const text = value.slice(8);
+      // The saves of a torn record never resolved, so no reply depends on them, and the record can be ignored.
       if (value !== withChecksum(text)) {
         isTorn = true;
         continue;
@@ -17,6 +22,7 @@ export const logStore: LogStore = {
       for (const line of text.split('\n')) applyChanges(saved, decode(line));
       next += 1;
     }
+    // A killed process can leave its last record only in the cache. The node must not act on it before a sync.
     await store.batch([], { sync: true });
 
     const waiting: string[] = [];
@@ -24,6 +30,7 @@ export const logStore: LogStore = {
     let isClosed = false;
     function flush(): Promise<void> {
       const value = withChecksum(waiting.splice(0).join('\n'));
+      // Raft, Figure 2: without the sync, a power failure could erase a vote that the node has already sent.
       return store.batch([{ type: 'put', key: keyOf(next++), value }], { sync: true });
     }
 
@@ -32,11 +39,14 @@ export const logStore: LogStore = {
       async save(changes) {
         if (isClosed) throw new Error('Cannot save: the log is closed');
         waiting.push(encode(changes));
+        // The first waiting save schedules a batch, and later ones share its sync. Only one batch runs at a time.
         if (waiting.length === 1) durable = durable.then(flush);
+        // A save waits for the batch that contains it. The batch that is already running does not.
         await durable;
       },
       async close() {
         isClosed = true;
+        // Without this wait, the process could end before the last saves. Their callers already get any error.
         await durable.catch(() => {});
       },
     };
@@ -44,10 +54,12 @@ export const logStore: LogStore = {
 };
 
 function keyOf(position: number): string {
+  // The store sorts keys as text. Without the padding, record 10 would come before record 9.
   return String(position).padStart(15, '0');
 }
 
 function encode(changes: object): string {
+  // JSON leaves out a field that is `undefined`. The list of keys keeps such a removal.
   return JSON.stringify([Object.keys(changes), changes]);
 }
 

@@ -4,6 +4,7 @@ import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } 
 
 export const snapshots: Snapshots = {
   take(state) {
+    // §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
     const lastIndex = state.lastApplied;
     if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
     const { members } = membersAt(state, lastIndex);
@@ -11,6 +12,7 @@ export const snapshots: Snapshots = {
   },
 
   onWritten(state, snapshot, world) {
+    // Entries can arrive while the snapshot is written. It does not contain them, so the log must keep them.
     state.log = logAfter(snapshot, entriesAfter(state.log, snapshot.lastIndex));
     state.snapshot = snapshot;
     world.save({ snapshot, log: state.log });

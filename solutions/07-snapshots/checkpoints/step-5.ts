@@ -4,6 +4,7 @@ import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } 
 
 export const snapshots: Snapshots = {
   take(state) {
+    // §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
     const lastIndex = state.lastApplied;
     if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
     const { members } = membersAt(state, lastIndex);
@@ -11,6 +12,7 @@ export const snapshots: Snapshots = {
   },
 
   onWritten(state, snapshot, world) {
+    // Entries can arrive while the snapshot is written. It does not contain them, so the log must keep them.
     state.log = logAfter(snapshot, entriesAfter(state.log, snapshot.lastIndex));
     state.snapshot = snapshot;
     world.save({ snapshot, log: state.log });
@@ -18,6 +20,7 @@ export const snapshots: Snapshots = {
 
   onRestored(state, snapshot) {
     state.kv.machine = machineOf(snapshot.chunks);
+    // The snapshot's entries are committed and applied. Later entries may still be replaced, so they must wait.
     state.lastApplied = snapshot.lastIndex;
     state.commitIndex = snapshot.lastIndex;
   },
@@ -33,13 +36,16 @@ export const snapshots: Snapshots = {
   onInstallSnapshot(state, from, message, world) {
     const term = state.currentTerm;
     const { lastIndex, lastTerm } = message.snapshot;
+    // Figure 13, rule 1: an outdated leader could interrupt the transfer from the current leader.
     if (message.term < term) {
       world.send(from, { kind: 'InstallSnapshotReply', term, lastIndex, nextChunk: 0 });
       return;
     }
+    // Figure 13, rule 6: a log with the snapshot's last entry stays. The leader may have counted later entries.
     if (termAt(state.log, lastIndex) !== lastTerm) {
       const chunks = [message.data];
       state.snapshot = { ...message.snapshot, chunks };
+      // Figure 13, rule 7: this log ends before the snapshot or conflicts with it, so none of its entries stays.
       state.log = logAfter(state.snapshot, []);
       snapshots.onRestored(state, state.snapshot);
       world.save({ snapshot: state.snapshot, log: state.log });

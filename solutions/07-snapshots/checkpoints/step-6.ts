@@ -1,8 +1,12 @@
-/** A correct file after step 6. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 6. `npm run stubs` generates it.
+ * No further step needs code.
+ */
 import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
 
 export const snapshots: Snapshots = {
   take(state) {
+    // §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
     const lastIndex = state.lastApplied;
     if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
     const { members } = membersAt(state, lastIndex);
@@ -10,6 +14,7 @@ export const snapshots: Snapshots = {
   },
 
   onWritten(state, snapshot, world) {
+    // Entries can arrive while the snapshot is written. It does not contain them, so the log must keep them.
     state.log = logAfter(snapshot, entriesAfter(state.log, snapshot.lastIndex));
     state.snapshot = snapshot;
     world.save({ snapshot, log: state.log });
@@ -17,6 +22,7 @@ export const snapshots: Snapshots = {
 
   onRestored(state, snapshot) {
     state.kv.machine = machineOf(snapshot.chunks);
+    // The snapshot's entries are committed and applied. Later entries may still be replaced, so they must wait.
     state.lastApplied = snapshot.lastIndex;
     state.commitIndex = snapshot.lastIndex;
   },
@@ -25,6 +31,7 @@ export const snapshots: Snapshots = {
     if (state.role.kind !== 'leader' || !state.snapshot) return;
     const { chunks, ...snapshot } = state.snapshot;
     const next = state.role.nextChunk?.[peer];
+    // A request for a part of an older snapshot is useless now, so the transfer restarts at part 0.
     const chunk = next?.lastIndex === snapshot.lastIndex ? next.chunk : 0;
     const part = { chunk, chunkCount: chunks.length, data: chunks[chunk] ?? '' };
     world.send(peer, { kind: 'InstallSnapshot', term: state.currentTerm, leaderId: state.me, snapshot, ...part });
@@ -33,14 +40,18 @@ export const snapshots: Snapshots = {
   onInstallSnapshot(state, from, message, world) {
     const term = state.currentTerm;
     const { lastIndex, lastTerm } = message.snapshot;
+    // Figure 13, rule 1: an outdated leader could interrupt the transfer from the current leader.
     if (message.term < term) {
       world.send(from, { kind: 'InstallSnapshotReply', term, lastIndex, nextChunk: 0 });
       return;
     }
+    // Figure 13, rule 6: a log with the snapshot's last entry stays. The leader may have counted later entries.
     if (termAt(state.log, lastIndex) !== lastTerm) {
+      // Parts of different snapshots must not be mixed, or the restored data would be damaged.
       if (state.receiving?.term !== term || state.receiving.lastIndex !== lastIndex) delete state.receiving;
       state.receiving ??= { term, lastIndex, chunks: [] };
       const { chunks } = state.receiving;
+      // Parts can be repeated or lost, so only the next part is stored.
       if (message.chunk === chunks.length) chunks.push(message.data);
       if (chunks.length < message.chunkCount) {
         world.send(from, { kind: 'InstallSnapshotReply', term, lastIndex, nextChunk: chunks.length });
@@ -48,6 +59,7 @@ export const snapshots: Snapshots = {
       }
       delete state.receiving;
       state.snapshot = { ...message.snapshot, chunks };
+      // Figure 13, rule 7: this log ends before the snapshot or conflicts with it, so none of its entries stays.
       state.log = logAfter(state.snapshot, []);
       snapshots.onRestored(state, state.snapshot);
       world.save({ snapshot: state.snapshot, log: state.log });

@@ -12,6 +12,8 @@ import {
 
 export const membership: Membership = {
   members(state) {
+    // Ongaro's dissertation, §4.1: a node uses its latest configuration, even before the commit.
+    // The leader does not know which nodes have learned of a commit, but it knows which ones store the entry.
     return membersAt(state).members;
   },
 

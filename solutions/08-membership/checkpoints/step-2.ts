@@ -12,16 +12,21 @@ import {
 
 export const membership: Membership = {
   members(state) {
+    // Ongaro's dissertation, §4.1: a node uses its latest configuration, even before the commit.
+    // The leader does not know which nodes have learned of a commit, but it knows which ones store the entry.
     return membersAt(state).members;
   },
 
   onChangeMembers(state, _from, message, _world, propose) {
     const { version, voters, learners } = membersAt(state).members;
+    // Without the version, a late copy of a request could bring back a node that was removed since.
     if (!canChange(state) || message.version !== version) return;
     const isMember = [...voters, ...learners].includes(message.node);
+    // §4.2.1: a new node begins as a learner. As a voter with an empty log, it could hold up commits.
     if (message.change === 'add' && !isMember)
       propose({ version: version + 1, voters, learners: [...learners, message.node] });
     const isOther = (node: string) => node !== message.node;
+    // The last voter must stay. Without it, no node could commit or be elected.
     if (message.change === 'remove' && isMember && voters.some(isOther))
       propose({ version: version + 1, voters: voters.filter(isOther), learners: learners.filter(isOther) });
   },
@@ -35,5 +40,6 @@ export const membership: Membership = {
 };
 
 function canChange(state: State): boolean {
+  // §4.1: after one change, an old and a new majority share a node. After two at once, they may not.
   return state.role.kind === 'leader' && membersAt(state).index <= state.commitIndex;
 }

@@ -12,16 +12,21 @@ import {
 
 export const membership: Membership = {
   members(state) {
+    // Ongaro's dissertation, §4.1: a node uses its latest configuration, even before the commit.
+    // The leader does not know which nodes have learned of a commit, but it knows which ones store the entry.
     return membersAt(state).members;
   },
 
   onChangeMembers(state, _from, message, _world, propose) {
     const { version, voters, learners } = membersAt(state).members;
+    // Without the version, a late copy of a request could bring back a node that was removed since.
     if (!canChange(state) || message.version !== version) return;
     const isMember = [...voters, ...learners].includes(message.node);
+    // §4.2.1: a new node begins as a learner. As a voter with an empty log, it could hold up commits.
     if (message.change === 'add' && !isMember)
       propose({ version: version + 1, voters, learners: [...learners, message.node] });
     const isOther = (node: string) => node !== message.node;
+    // The last voter must stay. Without it, no node could commit or be elected.
     if (message.change === 'remove' && isMember && voters.some(isOther))
       propose({ version: version + 1, voters: voters.filter(isOther), learners: learners.filter(isOther) });
   },
@@ -32,6 +37,7 @@ export const membership: Membership = {
 
   onLearnerProgress(state, learner, matchIndex, _world, propose) {
     const { version, voters, learners } = membersAt(state).members;
+    // §4.2.1: a learner becomes a voter only when it has caught up, so that commits need not wait for it.
     if (!canChange(state) || matchIndex < state.commitIndex) return;
     propose({ version: version + 1, voters: [...voters, learner], learners: learners.filter((n) => n !== learner) });
   },
@@ -43,6 +49,9 @@ export const membership: Membership = {
 };
 
 function canChange(state: State): boolean {
+  // Ongaro's correction of 2015: an earlier leader may have begun a change that this node never received.
+  // After a commit in this term, a node with that unfinished change can no longer win an election.
   if (termAt(state.log, state.commitIndex) !== state.currentTerm) return false;
+  // §4.1: after one change, an old and a new majority share a node. After two at once, they may not.
   return state.role.kind === 'leader' && membersAt(state).index <= state.commitIndex;
 }

@@ -31,6 +31,7 @@ export const gossip: Membership = {
   },
 
   onAck(state, sequence, world) {
+    // A late ack of an earlier ping says nothing about the current target.
     if (state.probe?.sequence === sequence) state.probe = null;
   },
 

@@ -32,6 +32,7 @@ export const gossip: Membership = {
   },
 
   onAck(state, sequence, world) {
+    // A late ack of an earlier ping says nothing about the current target.
     if (state.probe?.sequence === sequence) state.probe = null;
     for (const relay of state.relays)
       if (relay.sequence === sequence) world.send(relay.requester, { kind: 'ack', sequence: relay.requesterSequence });
@@ -41,6 +42,7 @@ export const gossip: Membership = {
     if (!state.probe) return;
     const { target, sequence } = state.probe;
     const others = liveMembers(state).filter((name) => name !== target);
+    // SWIM §3.1: only the path to the target may be broken, so other members try their own paths.
     for (let asked = 0; asked < indirectProbes && others.length > 0; asked++)
       world.send(draw(others, world), { kind: 'indirect-ping', sequence, target });
   },

@@ -26,6 +26,7 @@ export const gossip: Membership = {
     const live = liveMembers(state);
     if (live.length === 0) return;
     state.probeOrder = state.probeOrder.filter((name) => live.includes(name));
+    // SWIM §4.3: each round probes every live member. Random targets could miss a crashed one for a long time.
     if (state.probeOrder.length === 0) state.probeOrder = live;
     const target = draw(state.probeOrder, world);
     state.sequence += 1;
@@ -34,6 +35,7 @@ export const gossip: Membership = {
   },
 
   onAck(state, sequence, world) {
+    // A late ack of an earlier ping says nothing about the current target.
     if (state.probe?.sequence === sequence) state.probe = null;
     for (const relay of state.relays)
       if (relay.sequence === sequence) world.send(relay.requester, { kind: 'ack', sequence: relay.requesterSequence });
@@ -43,6 +45,7 @@ export const gossip: Membership = {
     if (!state.probe) return;
     const { target, sequence } = state.probe;
     const others = liveMembers(state).filter((name) => name !== target);
+    // SWIM §3.1: only the path to the target may be broken, so other members try their own paths.
     for (let asked = 0; asked < indirectProbes && others.length > 0; asked++)
       world.send(draw(others, world), { kind: 'indirect-ping', sequence, target });
   },

@@ -1,4 +1,7 @@
-/** A correct file after step 7. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 7. `npm run stubs` generates it.
+ * The further steps are solved in ../gossip.ts.
+ */
 import {
   type Gossip,
   indirectProbes,
@@ -18,11 +21,13 @@ export const gossip: Membership = {
   },
 
   onProbe(state, world) {
+    // SWIM §4.2: a silent member may only be slow. So it is first a suspect, and has time to refute.
     if (state.probe) accuse(state, state.probe.target, 'suspect', world);
     state.probe = null;
     const live = liveMembers(state);
     if (live.length === 0) return;
     state.probeOrder = state.probeOrder.filter((name) => live.includes(name));
+    // SWIM §4.3: each round probes every live member. Random targets could miss a crashed one for a long time.
     if (state.probeOrder.length === 0) state.probeOrder = live;
     const target = draw(state.probeOrder, world);
     state.sequence += 1;
@@ -31,6 +36,7 @@ export const gossip: Membership = {
   },
 
   onAck(state, sequence, world) {
+    // A late ack of an earlier ping says nothing about the current target.
     if (state.probe?.sequence === sequence) state.probe = null;
     for (const relay of state.relays)
       if (relay.sequence === sequence) world.send(relay.requester, { kind: 'ack', sequence: relay.requesterSequence });
@@ -40,6 +46,7 @@ export const gossip: Membership = {
     if (!state.probe) return;
     const { target, sequence } = state.probe;
     const others = liveMembers(state).filter((name) => name !== target);
+    // SWIM §3.1: only the path to the target may be broken, so other members try their own paths.
     for (let asked = 0; asked < indirectProbes && others.length > 0; asked++)
       world.send(draw(others, world), { kind: 'indirect-ping', sequence, target });
   },
@@ -54,11 +61,16 @@ export const gossip: Membership = {
   onUpdate(state, update, world) {
     const { kind, member, incarnation, from } = update;
     const known = state.members[member];
+    // SWIM §4.2: only the member itself raises its incarnation, so an update with a lower one is outdated.
+    // In the paper, `dead` is final. Here, as in Serf, a higher incarnation brings the member back.
     if (known && incarnation < known.incarnation) return;
+    // SWIM §4.2: in one incarnation, the later status wins. Otherwise, an old `alive` would end a suspicion.
     if (known?.incarnation === incarnation && statuses.indexOf(kind) <= statuses.indexOf(known.status)) return;
     if (known && member === state.me) {
+      // If a member refuted its own `alive`, each refutation would cause another one.
       if (kind === 'alive') return;
       if (known.status === 'left') return;
+      // SWIM §4.2: only a higher incarnation wins against the accusation at the other members.
       known.incarnation = incarnation + 1;
       spread(state, { kind: 'alive', member, incarnation: known.incarnation, from: member });
       return;
@@ -69,12 +81,15 @@ export const gossip: Membership = {
   },
 
   onSuspicionTimeout(state, member, world) {
+    // The timer also fires if the member has refuted the suspicion meanwhile.
     if (state.members[member]?.status === 'suspect') accuse(state, member, 'dead', world);
   },
 
   selectUpdates(state, _to, limit) {
+    // SWIM §4.1: a message has little room, so the updates that were sent least often go first.
     const selected = state.outgoing.sort((a, b) => a.sent - b.sent).slice(0, limit);
     for (const item of selected) item.sent += 1;
+    // SWIM §4.1: gossip spreads exponentially, so about log(n) repetitions very probably reach all n members.
     const times = retransmitLimit(Object.keys(state.members).length);
     state.outgoing = state.outgoing.filter(({ sent }) => sent < times);
     return selected.map(({ update }) => update);
@@ -82,6 +97,7 @@ export const gossip: Membership = {
 
   onEvent(state, event) {
     const { time, name, payload } = event;
+    // An event arrives on several paths. If each copy were passed on, the event would circulate forever.
     if (state.events.some((each) => each.time === time && each.name === name && each.payload === payload)) return;
     state.events.push(event);
     state.outgoing.push({ update: event, sent: 0 });

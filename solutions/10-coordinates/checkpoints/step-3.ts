@@ -7,19 +7,23 @@ export const coordinates: Coordinates = {
   distance(a, b) {
     const difference = a.vector.map((x, i) => x - (b.vector[i] ?? 0));
     const length = Math.hypot(...difference);
+    // A height is the delay of a member's own link. Each packet crosses both links, so the heights add up.
     const plain = length + a.height + b.height;
     const total = plain + a.adjustment + b.adjustment;
+    // Adjustments can be negative, but a round trip cannot.
     return total > 0 ? total : plain;
   },
 
   applyForce(own, force, other, choose) {
     const difference = own.vector.map((x, i) => x - (other.vector[i] ?? 0));
     const length = Math.hypot(...difference);
+    // All members start at the same point, where no direction exists. A random one separates them.
     if (length < 0.000001) {
       const axis = choose(own.vector.map((_, i) => i));
       return { ...own, vector: own.vector.map((x, i) => (i === axis ? x + force : x)) };
     }
     const moved = { ...own, vector: own.vector.map((x, i) => x + (force * (difference[i] ?? 0)) / length) };
+    // A new height is proportional to the old ones. Without the minimum, heights of 0 could never grow again.
     moved.height = Math.max(own.height + (force * (own.height + other.height)) / length, minHeight);
     return moved;
   },

@@ -27,5 +27,6 @@ export const secretSharing: SecretSharing = {
 };
 
 function double(byte: number): number {
+  // GF(256) reduces a result by 0x11b, as AES does. So it stays a byte, and each byte except 0 has an inverse.
   return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
 }

@@ -23,6 +23,7 @@ export const secretSharing: SecretSharing = {
   interpolate(points, x) {
     let sum = 0;
     for (const point of points) {
+      // Lagrange's formula: this term is `point.y` at its own point, and 0 at all others. XOR is the subtraction.
       let term = point.y;
       for (const other of points.filter((each) => each !== point))
         term = secretSharing.divide(secretSharing.multiply(term, x ^ other.x), point.x ^ other.x);
@@ -39,5 +40,6 @@ export const secretSharing: SecretSharing = {
 };
 
 function double(byte: number): number {
+  // GF(256) reduces a result by 0x11b, as AES does. So it stays a byte, and each byte except 0 has an inverse.
   return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
 }

@@ -23,6 +23,7 @@ export const secretSharing: SecretSharing = {
   interpolate(points, x) {
     let sum = 0;
     for (const point of points) {
+      // Lagrange's formula: this term is `point.y` at its own point, and 0 at all others. XOR is the subtraction.
       let term = point.y;
       for (const other of points.filter((each) => each !== point))
         term = secretSharing.divide(secretSharing.multiply(term, x ^ other.x), point.x ^ other.x);
@@ -32,8 +33,10 @@ export const secretSharing: SecretSharing = {
   },
 
   split(secret, shares, threshold, random) {
+    // Shamir: `threshold` points determine a polynomial of this degree. With fewer, every secret is possible.
     const size = threshold - 1;
     const polynomials = secret.map((byte) => [byte, ...random.slice(0, size)]);
+    // The shares begin at x = 1, because the value at x = 0 is the secret.
     const xs = Array.from({ length: shares }, (_, i) => i + 1);
     return xs.map((x) => [...polynomials.map((each) => secretSharing.evaluate(each, x)), x]);
   },
@@ -50,5 +53,6 @@ export const secretSharing: SecretSharing = {
 };
 
 function double(byte: number): number {
+  // GF(256) reduces a result by 0x11b, as AES does. So it stays a byte, and each byte except 0 has an inverse.
   return byte < 128 ? byte << 1 : (byte << 1) ^ 0x11b;
 }

@@ -8,6 +8,8 @@ export const scheduling: Scheduling = {
   },
 
   score(machine: Machine, task: Task): number {
+    // Borg §3.2: tight packing keeps other machines free for large tasks. The formula itself is Nomad's.
+    // It uses both resources, because free CPU is useless on a machine without free memory.
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
     return (20 - 10 ** freeCpu - 10 ** freeMemory) / 18;

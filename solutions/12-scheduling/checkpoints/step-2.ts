@@ -8,11 +8,14 @@ export const scheduling: Scheduling = {
   },
 
   score(machine: Machine, task: Task): number {
+    // Borg §3.2: tight packing keeps other machines free for large tasks. The formula itself is Nomad's.
+    // It uses both resources, because free CPU is useless on a machine without free memory.
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
     const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
 
     const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
+    // If the tasks of a job share a machine, one failure stops them all.
     if (collisions > 0) scores.push(-(collisions + 1) / task.count);
 
     if (task.affinities.length > 0) {

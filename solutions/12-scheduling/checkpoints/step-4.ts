@@ -8,11 +8,14 @@ export const scheduling: Scheduling = {
   },
 
   score(machine: Machine, task: Task): number {
+    // Borg §3.2: tight packing keeps other machines free for large tasks. The formula itself is Nomad's.
+    // It uses both resources, because free CPU is useless on a machine without free memory.
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
     const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
 
     const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
+    // If the tasks of a job share a machine, one failure stops them all.
     if (collisions > 0) scores.push(-(collisions + 1) / task.count);
 
     if (task.affinities.length > 0) {
@@ -27,6 +30,7 @@ export const scheduling: Scheduling = {
   select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
     const candidates: { id: string; score: number }[] = [];
     for (const machine of machines) {
+      // Borg §3.4: scoring every machine takes too long. The best of a random sample is usually good enough.
       if (candidates.length === limit) break;
       if (scheduling.fits(machine, task)) candidates.push({ id: machine.id, score: scheduling.score(machine, task) });
     }
@@ -34,11 +38,13 @@ export const scheduling: Scheduling = {
   },
 
   schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
+    // Borg §3.2: in order of arrival, an unimportant task could take the last room from an important one.
     const byPriority = [...queue].sort((a, b) => b.priority - a.priority);
     return byPriority.flatMap((task) => {
       const id = scheduling.select(machines, task, limit);
       const machine = machines.find((each) => each.id === id);
       if (!machine) return [];
+      // The task takes its resources at once. Otherwise, the next task could be given the same room.
       start(machine, task);
       return [{ task, machine: machine.id }];
     });
@@ -46,6 +52,7 @@ export const scheduling: Scheduling = {
 
   finish(machine: Machine, taskId: string): void {
     const task = machine.tasks.find(({ id }) => id === taskId);
+    // The end of a task can be reported twice, but its resources must be freed only once.
     if (!task) return;
     machine.tasks = machine.tasks.filter((other) => other !== task);
     machine.freeCpu += task.cpu;

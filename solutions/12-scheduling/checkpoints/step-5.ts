@@ -1,4 +1,7 @@
-/** A correct file after step 5. `npm run stubs` generates it. */
+/**
+ * The solution of this stage's main path: a correct file after step 5. `npm run stubs` generates it.
+ * The further steps are solved in ../scheduling.ts.
+ */
 import { notWritten } from '@weekend/protocol';
 import type { CommitMode, Machine, Placement, Scheduling, Task } from '@weekend/scheduling';
 
@@ -8,11 +11,14 @@ export const scheduling: Scheduling = {
   },
 
   score(machine: Machine, task: Task): number {
+    // Borg §3.2: tight packing keeps other machines free for large tasks. The formula itself is Nomad's.
+    // It uses both resources, because free CPU is useless on a machine without free memory.
     const freeCpu = (machine.freeCpu - task.cpu) / machine.cpu;
     const freeMemory = (machine.freeMemory - task.memory) / machine.memory;
     const scores = [(20 - 10 ** freeCpu - 10 ** freeMemory) / 18];
 
     const collisions = machine.tasks.filter(({ job }) => job === task.job).length;
+    // If the tasks of a job share a machine, one failure stops them all.
     if (collisions > 0) scores.push(-(collisions + 1) / task.count);
 
     if (task.affinities.length > 0) {
@@ -27,6 +33,7 @@ export const scheduling: Scheduling = {
   select(machines: readonly Machine[], task: Task, limit: number): string | undefined {
     const candidates: { id: string; score: number }[] = [];
     for (const machine of machines) {
+      // Borg §3.4: scoring every machine takes too long. The best of a random sample is usually good enough.
       if (candidates.length === limit) break;
       if (scheduling.fits(machine, task)) candidates.push({ id: machine.id, score: scheduling.score(machine, task) });
     }
@@ -34,11 +41,13 @@ export const scheduling: Scheduling = {
   },
 
   schedule(machines: readonly Machine[], queue: readonly Task[], limit: number): Placement[] {
+    // Borg §3.2: in order of arrival, an unimportant task could take the last room from an important one.
     const byPriority = [...queue].sort((a, b) => b.priority - a.priority);
     return byPriority.flatMap((task) => {
       const id = scheduling.select(machines, task, limit);
       const machine = machines.find((each) => each.id === id);
       if (!machine) return [];
+      // The task takes its resources at once. Otherwise, the next task could be given the same room.
       start(machine, task);
       return [{ task, machine: machine.id }];
     });
@@ -46,6 +55,7 @@ export const scheduling: Scheduling = {
 
   finish(machine: Machine, taskId: string): void {
     const task = machine.tasks.find(({ id }) => id === taskId);
+    // The end of a task can be reported twice, but its resources must be freed only once.
     if (!task) return;
     machine.tasks = machine.tasks.filter((other) => other !== task);
     machine.freeCpu += task.cpu;
@@ -58,12 +68,14 @@ export const scheduling: Scheduling = {
     for (const placement of plan) {
       const { task } = placement;
       const machine = cell[placement.machine];
+      // Omega §3.4: the plan comes from an outdated copy, so another scheduler may have taken the room.
       if (machine && scheduling.fits(machine, task)) {
         start(machine, task);
         started.push({ machine, task });
       } else rejected.push(placement);
     }
     if (mode === 'incremental' || rejected.length === 0) return rejected;
+    // Omega §3.4: this job needs all of its tasks. A part of it would only occupy resources.
     for (const { machine, task } of started) scheduling.finish(machine, task.id);
     return [...plan];
   },

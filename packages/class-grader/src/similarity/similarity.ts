@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readTextIfExists } from '@weekend/system/files/atomic-file';
 import { root } from '@weekend/system/paths';
+import { withoutReasons } from '@weekend/workshop/code/reasons';
 import { withoutComments } from '@weekend/workshop/code/tokens';
 import { readSolution } from '@weekend/workshop/files/solution';
 import { findUnwrittenInSolution } from '@weekend/workshop/main-path';
@@ -181,7 +182,7 @@ const givenCode = new Map<Stage, GivenCode>();
 function readGivenCode(stage: Stage): GivenCode {
   const known = givenCode.get(stage);
   if (known) return known;
-  const referenceText = readFileSync(referenceFile(stage), 'utf8');
+  const referenceText = withoutReasons(readFileSync(referenceFile(stage), 'utf8'));
   const knownNames = new Set(wordsOf(referenceText));
   const stub = workspacePaths.originalStub(stage);
   const task = readTextIfExists(join(root, taskFile(stage, 'en'))) ?? '';
@@ -191,7 +192,7 @@ function readGivenCode(stage: Stage): GivenCode {
       texts.flatMap((text) => fingerprints(text, knownNames)),
       inTask,
     );
-  const checkpoints = checkpointFiles(stage).map((file) => readFileSync(file, 'utf8'));
+  const checkpoints = checkpointFiles(stage).map((file) => withoutComments(readFileSync(file, 'utf8')));
   const given = printsOf(checkpoints);
   const code = {
     knownNames,

@@ -1,11 +1,21 @@
 /** Creates the checkpoints of a stage: a correct file after each step, in which the later functions are not written yet. */
+import { isReason, unmarkReasons } from '@weekend/workshop/code/reasons';
 import { parseSync } from 'oxc-parser';
 import { instructionsOf } from './derive.ts';
 import { countSteps, exported, fileAfterStep, removeUnused } from './file-after-step.ts';
 
-/** Returns the text of each checkpoint, not yet formatted. `model` is the solution with the step comments. */
-export const deriveCheckpoints = (model: string, reference: string): string[] =>
-  Array.from({ length: countSteps(model) }, (_, index) => deriveCheckpoint(model, reference, index + 1));
+/**
+ * Returns the text of each checkpoint, not yet formatted. `model` is the solution with the step comments. `furtherSteps` names
+ * the file that solves the further steps, if the stage has any.
+ */
+export function deriveCheckpoints(model: string, reference: string, furtherSteps?: string): string[] {
+  const lastStep = countSteps(model);
+  return Array.from({ length: lastStep }, (_, index) => {
+    const step = index + 1;
+    const header = step === lastStep ? formatLastHeader(step, furtherSteps) : formatHeader(step);
+    return `${header}\n${deriveCode(model, reference, step)}\n`;
+  });
+}
 
 /** Returns the functions of the reference that are still not written after the last step. */
 export function functionsWithoutStep(model: string, reference: string): string[] {
@@ -13,8 +23,16 @@ export function functionsWithoutStep(model: string, reference: string): string[]
   return functionNames(reference).filter((name) => !written.includes(name));
 }
 
-function deriveCheckpoint(model: string, reference: string, step: number): string {
-  const code = removeComments(fileAfterStep(model, step));
+const formatHeader = (step: number): string =>
+  `/** A correct file after step ${step}. \`npm run stubs\` generates it. */`;
+
+const formatLastHeader = (step: number, furtherSteps: string | undefined): string => `/**
+ * The solution of this stage's main path: a correct file after step ${step}. \`npm run stubs\` generates it.
+ * ${furtherSteps ? `The further steps are solved in ${furtherSteps}.` : 'No further step needs code.'}
+ */`;
+
+function deriveCode(model: string, reference: string, step: number): string {
+  const code = keepOnlyReasons(fileAfterStep(model, step));
   const { object } = exported(parseSync('stage.ts', code).program, 'a checkpoint');
   const written = functionNames(code);
   const unwritten = [...instructionsOf(reference)]
@@ -24,8 +42,7 @@ function deriveCheckpoint(model: string, reference: string, step: number): strin
   const missingImport = /import \{[^}]*notWritten/.test(code)
     ? ''
     : "import { notWritten } from '@weekend/protocol';\n";
-  const header = `/** A correct file after step ${step}. \`npm run stubs\` generates it. */`;
-  return `${header}\n${removeUnused(missingImport + filled.replaceAll("from './", "from '../").trim()).trim()}\n`;
+  return unmarkReasons(removeUnused(missingImport + filled.replaceAll("from './", "from '../").trim())).trim();
 }
 
 const functionNames = (code: string): string[] =>
@@ -33,8 +50,8 @@ const functionNames = (code: string): string[] =>
     (each) => code.slice(each.start).match(/^(?:async )?(\w+)/)?.[1] ?? [],
   );
 
-const removeComments = (source: string): string =>
-  parseSync('stage.ts', source).comments.reduceRight(
-    (code, { start, end }) => code.slice(0, start).replace(/\n? *$/, '') + code.slice(end),
-    source,
-  );
+/** Removes all other comments, because they can describe a later step. */
+const keepOnlyReasons = (source: string): string =>
+  parseSync('stage.ts', source)
+    .comments.filter(({ start, end }) => !isReason(source.slice(start, end)))
+    .reduceRight((code, { start, end }) => code.slice(0, start).replace(/\n? *$/, '') + code.slice(end), source);

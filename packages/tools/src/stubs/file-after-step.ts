@@ -3,8 +3,10 @@
  *
  * - `// step 3`: step 3 adds the next function, statement or property. Step 0 is the stub.
  * - `// step 2 only: CODE`, `// step 2 to 4 only: CODE`: this line exists only after these steps.
+ * - `// why: TEXT`: the reason for the code below it. It is removed together with that code.
  */
 
+import { withoutReasons } from '@weekend/workshop/code/reasons';
 import { withoutComments } from '@weekend/workshop/code/tokens';
 import {
   type ExportNamedDeclaration,
@@ -45,9 +47,10 @@ function removeLaterSteps(source: string, step: number): string {
     if (index < from) continue;
     code += source.slice(from, index);
     from = index + comment.length;
-    const hasBegun = Number(first) <= step;
-    if (line === undefined && !hasBegun) from = source.indexOf('\n', nextNode(nodes, from, comment).end) + 1;
-    else if (line !== undefined && hasBegun && step <= Number(last)) code += `${/^ */.exec(comment)?.[0]}${line}\n`;
+    const exists = Number(first) <= step && (line === undefined || step <= Number(last));
+    if (!exists) code = withoutLastReasons(code);
+    if (line === undefined && !exists) from = source.indexOf('\n', nextNode(nodes, from, comment).end) + 1;
+    if (line !== undefined && exists) code += `${/^ */.exec(comment)?.[0]}${line}\n`;
   }
   return code + source.slice(from);
 }
@@ -56,9 +59,12 @@ function removeLaterSteps(source: string, step: number): string {
 const removeUnmarked = (source: string): string =>
   exported(parseSync('stage.ts', source).program, 'a solution')
     .object.properties.filter(
-      ({ start }) => !/\/\/ step \d+\s*(\/\*\*((?!\*\/).)*\*\/\s*)?$/s.test(source.slice(0, start)),
+      ({ start }) => !/\/\/ step \d+\s*(\/\*\*((?!\*\/).)*\*\/\s*)?$/s.test(withoutReasons(source.slice(0, start))),
     )
-    .reduceRight((code, { start, end }) => code.slice(0, start) + code.slice(end).replace(/^,/, ''), source);
+    .reduceRight(
+      (code, { start, end }) => withoutLastReasons(code.slice(0, start)) + code.slice(end).replace(/^,/, ''),
+      source,
+    );
 
 /** Removes the imports and top-level declarations that no other code uses. */
 export function removeUnused(code: string): string {
@@ -68,9 +74,16 @@ export function removeUnused(code: string): string {
     const isUsed = names.some((name) =>
       new RegExp(`\\b${name}\\b`).test(withoutComments(rest).replaceAll(/'.*?'/g, '')),
     );
-    if (names.length > 0 && !isUsed) return removeUnused(rest);
+    if (names.length > 0 && !isUsed)
+      return removeUnused(withoutLastReasons(code.slice(0, statement.start)) + code.slice(statement.end));
   }
   return code;
+}
+
+/** Removes the reasons after the last code of a text. They belong to the code that followed this text. */
+function withoutLastReasons(text: string): string {
+  const codeEnd = withoutComments(text).trimEnd().length;
+  return text.slice(0, codeEnd) + withoutReasons(text.slice(codeEnd));
 }
 
 export function declaredNames(statement: Statement): string[] {
