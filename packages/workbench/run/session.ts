@@ -47,10 +47,7 @@ export class Session {
   #known: Known = new Map();
   #elections: Elections = new Elections();
   #happenings: RunEvent[] = [];
-  /**
-   * The moment that the last reload could not reach, because the new code failed earlier. The next reload tries to
-   * reach it again.
-   */
+  /** The moment that `goTo` could not reach, because the code failed earlier. The next reload tries to reach it again. */
   #wanted: Moment | undefined;
   /** The number of errors that handlers threw before the current command. */
   #failures = 0;
@@ -79,6 +76,11 @@ export class Session {
 
   get moment(): Moment {
     return this.#frame.moment;
+  }
+
+  /** The moment that the user has asked for. It is later than `moment` if the code has failed on the way to it. */
+  get wantedMoment(): Moment {
+    return this.#wanted ?? this.moment;
   }
 
   view(): View {
@@ -194,6 +196,7 @@ export class Session {
     if (this.#frame.nextAt(actions) > at) this.#frame.pass(at);
     const lastCrash = this.sim.failures.findLastIndex(({ node }) => !this.sim.isUp(node));
     if (lastCrash >= 0) this.#failures = lastCrash;
+    if (this.now < at) this.#wanted = { at, nth };
   }
 
   switchTo(id: number): void {
@@ -228,10 +231,9 @@ export class Session {
 
   /** Repeats the run with other code up to the same moment, or until the new code fails. */
   reload(modules: Modules): void {
-    const moment = this.#wanted ?? this.moment;
+    const moment = this.wantedMoment;
     for (const branch of this.branches) branch.restart(Frame.boot(this.setup, modules));
     this.goTo(moment);
-    this.#wanted = this.now < moment.at ? moment : undefined;
     // Counts the errors of the new code from 0.
     this.#failures = 0;
   }

@@ -105,7 +105,6 @@ export class SimulationControls {
 
   async #open({ run, code, index }: Extract<Command, { kind: 'open' }>): Promise<void> {
     const modules = await this.#modules(run.setup, code);
-    this.#machine.about(0, { kind: 'boot' });
     const about = ({ index, sim }: Frame): void => this.#machine.about(index, upcoming(sim));
     const session = new Session(run.setup, modules, run.actions, about);
     this.#run = session;
@@ -116,8 +115,10 @@ export class SimulationControls {
     session.goTo(run.moment);
   }
 
+  /** Loads one module after the other, because the page blames an endless loop on the module that was announced last. */
   async #modules(setup: Session['setup'], code: CodeUrls): Promise<Modules> {
-    const loaded = needed(setup).map(async (each): Promise<[string, StageModule]> => {
+    const modules = new Map<string, StageModule>();
+    for (const each of needed(setup)) {
       const key = keyOf(each);
       const url = code[key];
       if (!url) throw new NotLoaded(key, { kind: 'no-file' });
@@ -128,14 +129,15 @@ export class SimulationControls {
       const stage = module[stageExportName(each.stage)];
       if (typeof stage !== 'object' || stage === null)
         throw new NotLoaded(key, { kind: 'no-export', name: stageExportName(each.stage) });
-      return [key, stage as StageModule];
-    });
-    return new Map(await Promise.all(loaded));
+      modules.set(key, stage as StageModule);
+    }
+    this.#machine.about(0, { kind: 'boot' });
+    return modules;
   }
 
   #scene(): Scene {
     const run = this.#opened;
-    const { thrown, broken } = run;
+    const { thrown, broken, setup, wantedMoment: moment } = run;
     const { newEvents, isNewRun } = this.#takeNewEvents(run.happenings);
     const state = this.#selected === undefined ? undefined : run.state(this.#selected);
     const { actions, length } = run.branch;
@@ -145,7 +147,7 @@ export class SimulationControls {
       branch: run.branch.id,
       branches: run.branches.map(({ id, length, origin }) => ({ id, length, ...(origin ? { origin } : {}) })),
       actionIndexes: run.actionIndexes,
-      query: encode({ setup: run.setup, actions, moment: run.moment, events: run.index < length ? length : undefined }),
+      query: encode({ setup, actions, moment, events: run.index < length ? length : undefined }),
       newEvents,
       isNewRun,
       ...(broken === undefined ? {} : { broken }),
