@@ -47,8 +47,10 @@ export class Guide {
   }
 
   /** Returns to the start, because the results so far belong to earlier code. An action that is under way gets a new result. */
-  forgetProgress(): void {
-    if (!this.isWaiting.peek()) void this.#advance(async () => ({ phase: 'start', value: '' }));
+  forgetProgress(resetNodes: () => Promise<void>): void {
+    if (this.isWaiting.peek()) return;
+    this.progress.value = { phase: 'start', value: '' };
+    void this.#advance(() => resetNodes().then(() => this.progress.peek()));
   }
 
   expectsOutage(): boolean {

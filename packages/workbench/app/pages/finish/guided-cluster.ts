@@ -60,8 +60,8 @@ export interface NoticesProps {
   onRestart(restart: () => Promise<unknown>): void;
   /** Called when a file of the nodes has changed, so that an error about its earlier version disappears. */
   onCodeChanged(): void;
-  /** Called when the nodes have replayed their run with other code. */
-  onRunReplaced(): void;
+  /** Called when the nodes have replayed their run with other code. `reset` returns them to the start of a new run. */
+  onRunReplaced(reset: () => Promise<void>): void;
 }
 
 export interface GuidedNode {
