@@ -20,3 +20,14 @@ export function requestedLanguage(env: NodeJS.ProcessEnv = process.env): Languag
 export function setLanguage(language: Language): void {
   process.env.WEEKEND_LANG = language;
 }
+
+/** Calls `createTexts`, which must be synchronous, in another language than that of this process. */
+export function inLanguage<Texts>(language: Language, createTexts: () => Texts): Texts {
+  const before = process.env.WEEKEND_LANG ?? '';
+  setLanguage(language);
+  try {
+    return createTexts();
+  } finally {
+    process.env.WEEKEND_LANG = before;
+  }
+}

@@ -1,4 +1,5 @@
-/** Adds the key to the pages' requests for `/api`, and lets all tabs share their event streams. The static site has its own backend. */
+/** Adds the key and the language to the pages' requests for `/api`, and lets all tabs share their event streams. The static site has its own backend. */
+import { language } from '../messages/words.ts';
 import { uploadPreferences } from '../preferences.ts';
 import { acceptKey, keyHeaders } from './key.ts';
 import { SharedEventSource } from './shared-event-source.ts';
@@ -7,7 +8,8 @@ const fetchWithoutKey = fetch;
 
 const fetchWithKey: typeof fetch = (input, init) => {
   if (typeof input !== 'string' || !input.startsWith('/api/')) return fetchWithoutKey(input, init);
-  return fetchWithoutKey(input, { ...init, headers: [...new Headers(init?.headers), ...keyHeaders()] });
+  const headers = new Headers([...new Headers(init?.headers), ...keyHeaders(), ['Weekend-Language', language.peek()]]);
+  return fetchWithoutKey(input, { ...init, headers });
 };
 
 acceptKey();
