@@ -5,7 +5,7 @@ import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type St
 export const election: Election = {
   onNewerTerm(state, term, world) {
     state.currentTerm = term;
-    // A vote belongs to one term. If the node kept it, it could not vote in the new term.
+    // A vote belongs to one term. If the node kept it, it could not choose another candidate in the new term.
     state.votedFor = null;
     // §5.1: a leader or candidate must step down, or it would act in a term whose votes it never received.
     state.role = { kind: 'follower', leader: null };

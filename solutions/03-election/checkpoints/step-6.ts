@@ -11,7 +11,7 @@ export const election: Election = {
     // Other nodes keep their timer, or a candidate that cannot win could delay their elections forever.
     if (state.role.kind === 'leader') world.setTimer('election', electionTimeout.min, electionTimeout.max);
     state.currentTerm = term;
-    // A vote belongs to one term. If the node kept it, it could not vote in the new term.
+    // A vote belongs to one term. If the node kept it, it could not choose another candidate in the new term.
     state.votedFor = null;
     // §5.1: a leader or candidate must step down, or it would act in a term whose votes it never received.
     state.role = { kind: 'follower', leader: null };

@@ -15,7 +15,7 @@ export const kvStore: KeyValue = {
       return;
     }
     const index = propose({ kind: 'write', id, write: ask });
-    // §8: only a leader can propose, so any other node sends the client away.
+    // §8: only a leader can propose, so any other node refuses, and the client asks elsewhere.
     // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
     if (index === null) {
       const answer: Answer = { kind: 'not-leader', leader: null };

@@ -15,7 +15,7 @@ export const kvStore: KeyValue = {
       return;
     }
     const index = propose({ kind: 'write', id, write: ask });
-    // §8: only a leader can propose, so any other node sends the client away.
+    // §8: only a leader can propose, so any other node refuses, and the client asks elsewhere.
     // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
     if (index === null) {
       const answer: Answer = { kind: 'not-leader', leader: null };
@@ -45,7 +45,7 @@ export const kvStore: KeyValue = {
     const answer: Answer = { kind: 'written', done: true, index };
     replyToWriter(state, world, index, answer);
 
-    // The sessions are part of the replicated state, so the next leader recognizes a retry too.
+    // Every node records the write. Otherwise, the next leader would apply a retry again.
     if (id.session !== null) sorted.put(sessions, { key: id.session, seq: id.seq, answer, usedAt: index });
   },
 

@@ -11,9 +11,9 @@ export const kvStore: KeyValue = {
     if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
     if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
     if (ask.kind === 'get') {
-      // §8: this node may have been replaced without knowing it. Only a stale read accepts an outdated value.
+      // §8: even a leader can have outdated data, because it may have been replaced without knowing it.
       if (ask.mode !== 'stale') {
-        // If this no-op commits, a majority still followed this leader after the read arrived.
+        // If this no-op commits, the node still led after the read arrived, so it has all earlier writes.
         const readIndex = propose({ kind: 'no-op' });
         // Only a leader can propose. Without a refusal, the client would wait for an entry that does not exist.
         if (readIndex === null) {
@@ -27,7 +27,7 @@ export const kvStore: KeyValue = {
       return;
     }
     const index = propose({ kind: 'write', id, write: ask });
-    // §8: only a leader can propose, so any other node sends the client away.
+    // §8: only a leader can propose, so any other node refuses, and the client asks elsewhere.
     // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
     if (index === null) {
       const answer: Answer = { kind: 'not-leader', leader: null };
@@ -65,7 +65,7 @@ export const kvStore: KeyValue = {
     const answer: Answer = { kind: 'written', done: true, index };
     replyToWriter(state, world, index, answer);
 
-    // The sessions are part of the replicated state, so the next leader recognizes a retry too.
+    // Every node records the write. Otherwise, the next leader would apply a retry again.
     if (id.session !== null) sorted.put(sessions, { key: id.session, seq: id.seq, answer, usedAt: index });
   },
 

@@ -14,9 +14,9 @@ export const kvStore: KeyValue = {
     if (ask.kind === 'list' || ask.kind === 'delete-tree') notWritten('lists and trees');
     if (ask.kind !== 'get' && ask.cas !== undefined) notWritten('cas');
     if (ask.kind === 'get') {
-      // §8: this node may have been replaced without knowing it. Only a stale read accepts an outdated value.
+      // §8: even a leader can have outdated data, because it may have been replaced without knowing it.
       if (ask.mode !== 'stale') {
-        // If this no-op commits, a majority still followed this leader after the read arrived.
+        // If this no-op commits, the node still led after the read arrived, so it has all earlier writes.
         const readIndex = propose({ kind: 'no-op' });
         // Only a leader can propose. Without a refusal, the client would wait for an entry that does not exist.
         if (readIndex === null) {
@@ -30,7 +30,7 @@ export const kvStore: KeyValue = {
       return;
     }
     const index = propose({ kind: 'write', id, write: ask });
-    // §8: only a leader can propose, so any other node sends the client away.
+    // §8: only a leader can propose, so any other node refuses, and the client asks elsewhere.
     // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
     if (index === null) {
       const answer: Answer = { kind: 'not-leader', leader: null };
@@ -68,7 +68,7 @@ export const kvStore: KeyValue = {
     const answer: Answer = { kind: 'written', done: true, index };
     replyToWriter(state, world, index, answer);
 
-    // The sessions are part of the replicated state, so the next leader recognizes a retry too.
+    // Every node records the write. Otherwise, the next leader would apply a retry again.
     if (id.session !== null) sorted.put(sessions, { key: id.session, seq: id.seq, answer, usedAt: index });
   },
 
@@ -84,7 +84,7 @@ export const kvStore: KeyValue = {
     // A read changes nothing, so its client can safely ask another node.
     for (const { from, id } of state.kv.reads)
       world.send(from, { kind: 'Reply', id, answer: { kind: 'not-leader', leader: null } });
-    // The next leader can put other entries at these indexes. A waiting client would get their replies.
+    // The next leader can put other entries at these indexes. A client left in a list would get a wrong reply.
     state.kv.writes = [];
     state.kv.reads = [];
   },
