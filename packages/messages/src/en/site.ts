@@ -5,6 +5,8 @@ export const siteWords = {
   'site-written': 'The site is in {folder}. Copy it to any file host. Browsers cannot open it without a web server.',
   'site-not-written': 'Cannot write the site to {folder}: {why}.',
   'site-not-empty': 'the folder contains other files. Choose a new or empty folder',
+  'site-unlisted-data':
+    '{data} is from an earlier site, but service-worker.js does not list its files. Delete {data}, or choose a new folder',
   'site-needs-repository':
     'Cannot write the site from a starter or a kit. Run this command in the Raft Weekend repository.',
   'stubs-outdated':

@@ -6,6 +6,8 @@ export const siteWords = {
     'サイトを {folder} に書き出しました。ウェブサーバーにコピーしてください。ファイルを直接開いても動きません。',
   'site-not-written': 'サイトを {folder} に書き出せません：{why}。',
   'site-not-empty': 'フォルダーにほかのファイルがあります。新しいフォルダーか空のフォルダーを指定してください',
+  'site-unlisted-data':
+    '{data} は以前のサイトのものですが、service-worker.js にそのファイルの一覧がありません。{data} を削除するか、新しいフォルダーを指定してください',
   'site-needs-repository':
     'スターターやキットからはサイトを書き出せません。Raft Weekend のリポジトリで実行してください。',
   'stubs-outdated':
