@@ -44,7 +44,7 @@ test('`down` asks in a terminal even if its output is piped', options, async () 
   expect(await get()).toBe('kept');
 });
 
-test.for(['down --yes', 'down </dev/null'])('in a script, only `%s` deletes keys', options, async (command) => {
+test('in a script, only `down --yes` deletes keys', options, async () => {
   const { bin, env, folder, home, put, get } = await startCluster();
   const run = (words: string, input: string) =>
     spawnSync('sh', ['-c', `"$0" "$1" cluster ${words}; echo "exit $?"; cat`, process.execPath, bin], {
@@ -56,8 +56,9 @@ test.for(['down --yes', 'down </dev/null'])('in a script, only `%s` deletes keys
   await put();
   for (const input of ['y\n', ''])
     expect(run('down', input)).toMatchObject({ stdout: `exit 2\n${input}`, stderr: expect.stringContaining('--yes') });
+  expect(run('down </dev/null', '')).toMatchObject({ stdout: 'exit 2\n', stderr: expect.stringContaining('--yes') });
   expect(await get()).toBe('kept');
-  expect(run(command, 'next line\n').stdout).toMatch(/exit 0\nnext line\n$/);
+  expect(run('down --yes', 'next line\n').stdout).toMatch(/exit 0\nnext line\n$/);
   expect(existsSync(home)).toBe(false);
 });
 
