@@ -42,6 +42,46 @@ test('a cluster runs the written stages, names the hand-in, and says how to make
   expect(await up(zip('Ben'))).toMatchObject({ code: 2, stderr: expect.stringContaining('cluster down') });
 });
 
+async function startWithFolder() {
+  const workspace = await startWorkspace();
+  const ada = temporaryFolder();
+  const election = join(ada, 'election.ts');
+  writeFileSync(election, `import './rules.ts';\n${read(root, 'solutions/03-election/main-path.ts')}`);
+  const writeRules = (version: string): void =>
+    writeFileSync(join(ada, 'rules.ts'), `console.log('${version} rules');`);
+  writeRules('first');
+  const readLog = async (): Promise<string> => (await workspace.cluster('logs', 'n1')).stdout;
+  return { ...workspace, ada, election, writeRules, readLog, up: ['up', '1', `--base-port=${workspace.basePort}`] };
+}
+
+test('with --trust, the nodes keep running the submission’s first files, and newer ones need --trust again', async () => {
+  const { ada, cluster, readLog, up, writeRules } = await startWithFolder();
+  expect(await cluster(...up, '--trust', '--submission', ada)).toMatchObject({ code: 0 });
+  writeRules('newer');
+  for (const restart of [['start', 'n1'], ['up']]) {
+    await cluster('stop');
+    expect(await cluster(...restart)).toMatchObject({ code: 0 });
+  }
+  expect((await readLog()).match(/\w+ rules/g)).toEqual(Array(3).fill('first rules'));
+
+  await cluster('stop');
+  const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
+  expect(await cluster(...up, '--submission', ada)).toMatchObject(refusal('add --trust'));
+  expect(await cluster(...up, '--trust', '--submission', ada)).toMatchObject(refusal('other options'));
+  await cluster('down', '--yes');
+  await cluster(...up, '--trust', '--submission', ada);
+  expect(await readLog()).toContain('newer rules');
+});
+
+test('with --trust, a restart runs the edits of a file in --lineup', async () => {
+  const { cluster, election, readLog, up, writeRules } = await startWithFolder();
+  await cluster(...up, '--trust', `--lineup=reference,election=${election}`);
+  writeRules('newer');
+  await cluster('stop');
+  expect(await cluster('up')).toMatchObject({ code: 0 });
+  expect(await readLog()).toContain('newer rules');
+});
+
 test('a stage that cannot run is named, with the --lineup that replaces it', async () => {
   const { basePort, cluster } = await startWorkspace();
   const archive = zip('Ada', "throw new Error('my mistake');");
