@@ -7,12 +7,14 @@ const inCluster = (...phrases: string[]): string[] => phrases.map((phrase) => `c
 /** Users type these phrases with and without `cluster`. */
 const anywhere = (...phrases: string[]): string[] => [...phrases, ...inCluster(...phrases)];
 
+export const solutionCommand = 'diff STAGE --against reference';
+
 /** The phrases, by the command that does the same here. A phrase with two meanings stands under both commands. */
 export const synonyms: Phrases<string> = {
   status: ['list', 'ls', 'progress', 'stages', 'exercises', 'score'],
   watch: ['next', 'start', 'continue', 'begin', 'dev', 'init'],
   grade: ['run', 'verify', 'submit', 'check-all'],
-  'diff STAGE --against reference': ['solution', 'solutions', 'answer', 'compare', 'reference'],
+  [solutionCommand]: ['solution', 'solutions', 'answer', 'compare', 'reference'],
   why: ['explain'],
   'catch-up STAGE': ['skip'],
   'reset STAGE': ['restore', 'revert'],

@@ -6,31 +6,33 @@ import { formatError } from './usage-error.ts';
 
 test.each(['ENOSPC', 'EROFS', 'EACCES'])(
   '%s is reported as a problem of the computer, without a stack trace',
-  (code) => {
-    const output = formatError(Object.assign(new Error(`${code}: it would not let us, write`), { code }), ['grade']);
+  async (code) => {
+    const output = await formatError(Object.assign(new Error(`${code}: it would not let us, write`), { code }), [
+      'grade',
+    ]);
     expect(output).toContain('this machine, not your code');
     expect(output).toContain('weekend doctor');
     expect(output).not.toMatch(/internal error|\n/);
   },
 );
 
-test('a bug of the workshop is reported with its stack trace', () => {
-  expect(formatError(new TypeError('x is undefined'), ['grade'])).toMatch(/an internal error occurred.*\n +at /);
+test('a bug of the workshop is reported with its stack trace', async () => {
+  expect(await formatError(new TypeError('x is undefined'), ['grade'])).toMatch(/an internal error occurred.*\n +at /);
 });
 
-test('an error of the machine names `doctor`, unless `doctor` has failed', () => {
+test('an error of the machine names `doctor`, unless `doctor` has failed', async () => {
   const error = Object.assign(new Error('no space left'), { code: 'ENOSPC' });
-  expect(formatError(error, ['status'])).toContain('doctor" shows how to fix it');
-  expect(formatError(error, ['doctor'])).toMatch(/^Cannot .*: no space left/);
-  expect(formatError(error, ['doctor'])).not.toContain('shows how');
+  expect(await formatError(error, ['status'])).toContain('doctor" shows how to fix it');
+  expect(await formatError(error, ['doctor'])).toMatch(/^Cannot .*: no space left/);
+  expect(await formatError(error, ['doctor'])).not.toContain('shows how');
 });
 
-test('a refusal names the command without its arguments, and a complete sentence gets no lead', () => {
+test('a refusal names the command without its arguments, and a complete sentence gets no lead', async () => {
   const program = new Command();
   program.command('cluster').command('unseal');
   const format = (error: Error) => formatError(error, ['cluster', 'unseal', 'my-share'], program);
-  expect(format(new CommandRefused('no node is running.', 'Add --flag.'))).toBe(
+  expect(await format(new CommandRefused('no node is running.', 'Add --flag.'))).toBe(
     'Cannot run "weekend cluster unseal": no node is running. Add --flag.',
   );
-  expect(format(new UserError('Cannot read it.'))).toBe('Cannot read it.');
+  expect(await format(new UserError('Cannot read it.'))).toBe('Cannot read it.');
 });

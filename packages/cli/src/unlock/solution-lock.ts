@@ -7,7 +7,7 @@ import { readTextIfExists } from '@weekend/system/files/atomic-file';
 import { root } from '@weekend/system/paths';
 import { type Course, findFolderCourse, readCourseText } from '@weekend/workshop/marks/course';
 import { parseCourse } from '@weekend/workshop/marks/parse-course';
-import { referenceFile, type Stage } from '@weekend/workshop/stages';
+import { referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 
 /** The file with the encrypted reference solutions in a kit. */
 export const sealedReferences = 'kit/references.json';
@@ -36,6 +36,8 @@ export function canOfferSolution(stage: Stage, openable: readonly ('confirmation
     throw error;
   }
 }
+
+export const canOfferAnySolution = (): boolean => stages.some((stage) => canOfferSolution(stage, ['confirmation']));
 
 export const isLocked = (stage: Stage): boolean => !isReadable(referenceFile(stage));
 

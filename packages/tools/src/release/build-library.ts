@@ -64,7 +64,7 @@ function writeTypes(name: string, folder: string): void {
     JSON.stringify({ compilerOptions: options, files: [join(root, 'packages', name, 'src/index.ts')] }),
   );
   const typescript = dirname(createRequire(import.meta.url).resolve('typescript/package.json'));
-  execFileSync(process.execPath, [join(typescript, 'bin/tsc'), '-p', config], { stdio: 'inherit' });
+  execFileSync(process.execPath, [join(typescript, 'bin/tsc'), '-p', config], { encoding: 'utf8' });
   rmSync(config);
   for (const entry of readdirSync(types, { recursive: true, encoding: 'utf8' }).filter((file) =>
     file.endsWith('.d.ts'),

@@ -63,6 +63,14 @@ test('the last hint offers the comparison only if it can open, and `catch-up` st
   expect(listReadable()).toContain(reference);
 });
 
+test('the unknown command `solution` leads to the comparison only if it can open', () => {
+  const locked = weekend('solution election');
+  expect(locked).toMatch(/solutions are locked.*weekend hint/);
+  expect(locked).not.toContain('diff');
+  write('course.yaml', 'stages: 03\nunlock: true');
+  expect(weekend('solution election')).toContain('diff STAGE --against reference');
+});
+
 test('the workbench offers no comparison, and refuses a request for one', () => {
   const script = `await import('./packages/sealed/src/register.ts');
     const backend = (await import('./packages/cli/src/workbench/workbench-backend.ts')).createWorkbenchBackend();

@@ -35,7 +35,7 @@ test('the first example of each README runs on Node 20, 22 and 24', { timeout: 3
 test('its program writes the folder in which students work, with the committed course', () => {
   const program = join(project, 'node_modules/.bin/create-raft-weekend');
   const printed = execFileSync(program, ['my-weekend'], { cwd: project, encoding: 'utf8' });
-  expect(printed).toMatch(/your mentor’s course.*locked for the stages that count \(03\)/s);
+  expect(printed).toMatch(/your mentor’s course.*locked in this course/s);
   expect(readFileSync(join(project, 'my-weekend/course.yaml'), 'utf8')).toBe('stages: 3\n');
   expect(existsSync(join(project, 'my-weekend/exercises/03-election/election.ts'))).toBe(true);
 });

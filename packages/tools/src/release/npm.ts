@@ -12,17 +12,17 @@ const env = Object.fromEntries(
 );
 
 export function npm(cwd: string, ...args: string[]): string {
-  const { status, stdout, error } = runProgram('npm', args, {
+  const { status, stdout, stderr, error } = runProgram('npm', args, {
     cwd,
     env,
     // Without a working network, npm retries for more than a minute for each package.
     timeout: 300_000,
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', 'pipe'],
   });
-  if (status !== 0) throw error ?? new Error(`npm ${args.join(' ')} failed: ${stdout}`);
+  if (status !== 0) throw error ?? new Error(`npm ${args.join(' ')} failed: ${stdout}${stderr}`);
   return stdout.trim();
 }
 
 /** Packs a folder and returns the path of the archive. */
 export const npmPack = (folder: string, into: string): string =>
-  join(into, npm(folder, 'pack', '--silent', '--pack-destination', into));
+  join(into, npm(folder, 'pack', '--loglevel=error', '--pack-destination', into));
