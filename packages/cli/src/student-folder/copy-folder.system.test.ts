@@ -14,8 +14,8 @@ import { CourseCopy } from './copy-folder.ts';
 
 const shared = ['.vscode/tasks.json', 'docs/API.md', 'exercises/03-election/README.md', 'exercises/tsconfig.json'];
 const withheld = ['.vscode/settings.json', 'docs/mentor/answers.md', 'exercises/own/lib/ballot.ts'];
-const courses = ['docs/course.private.yaml', 'exercises/course.yaml'];
-const drafts = ['docs/exam/answers.md', 'exercises/03-election/notes.md'];
+const courses = ['docs/course.private.yaml', 'docs/course.yaml'];
+const drafts = ['docs/exam/answers.md', 'docs/notes.md'];
 
 const emptyFiles = (paths: readonly string[]): Record<string, string> =>
   Object.fromEntries(paths.map((path) => [path, '']));
@@ -23,17 +23,17 @@ const emptyFiles = (paths: readonly string[]): Record<string, string> =>
 function copyCourse(
   { path }: Repository,
   origin?: 'npm',
-): { files: string[]; leftOut: string[]; ownModules: string[]; target: string } {
+): { files: string[]; leftOut: string[]; ownExercises: string[]; target: string } {
   const target = temporaryFolder();
   const copy = new CourseCopy(path, target, findPublicFiles(path, origin));
   for (const name of ['.vscode', 'docs', 'exercises']) copy.add(name);
   const files = globSync(['.vscode/*', '{docs,exercises}/**/*.*'], { cwd: target });
-  return { files: files.sort(), leftOut: copy.leftOut.sort(), ownModules: copy.ownModules.sort(), target };
+  return { files: files.sort(), leftOut: copy.leftOut.sort(), ownExercises: copy.ownExercises.sort(), target };
 }
 
 test('copies the tracked files, except the mentor’s guide, protocols, settings and course', () => {
   const course = repository(temporaryFolder());
-  const handouts = ['docs/own/課題.md', 'exercises/13-own/own.ts', 'exercises/owners/a.md'];
+  const handouts = ['docs/own/課題.md', 'docs/given.ts'];
   course.git('init');
   course.write(emptyFiles([...shared, ...handouts, ...withheld, ...courses]));
   course.git('add', '--all');
@@ -44,7 +44,7 @@ test('copies the tracked files, except the mentor’s guide, protocols, settings
   expect(copyCourse(course, 'npm')).toMatchObject({ files, leftOut });
 });
 
-test.for([undefined, 'npm'] as const)('leaves out the modules that no original stub imports (origin: %s)', (origin) => {
+test.for([undefined, 'npm'] as const)('copies only the course’s exercises (origin: %s)', (origin) => {
   const stub = vi.spyOn(workspacePaths, 'originalStub').mockReturnValue("import './given.ts';");
   onTestFinished(() => stub.mockRestore());
   const course = repository(temporaryFolder());
@@ -56,28 +56,48 @@ test.for([undefined, 'npm'] as const)('leaves out the modules that no original s
     'given.ts': "import './lib/given.js';",
     'lib/given.js': '',
     'more.test.ts': "import './election.ts';\nimport './given.ts';",
-    'worksheet.md': '',
+    'README.md':
+      '[Test](more.test.ts#top) ![](<a b.png>) [All](..) [Lib](lib) <!-- [Mine](mine.ts) -->\n[data]: data.csv',
+    'README.ja.md': '[資料](%E8%B3%87%E6%96%99.md "資料")',
+    '資料.md': '[Mine](mine.ts)',
+    'a b.png': '',
+    'data.csv': '',
   });
-  const own = inStage({
+  const inFolder = inStage({
     'mine.ts': '',
     'election.ts.bak': '',
     'solved.cts': '',
     'lib/votes.mjs': '',
     'mine.test.ts': "import './mine.ts';",
+    'unlinked.test.ts': '',
+    'mine.zip': '',
+    'answers.md': '',
   });
+  const beside = ['election-solution.ts', '03-election copy/election.ts', '03-election copy/README.md', 'course.yaml'];
+  const own = { ...inFolder, ...emptyFiles(beside.map((path) => `exercises/${path}`)) };
   course.write({ ...emptyFiles(shared), ...handouts, ...own });
   if (origin === undefined) {
     course.git('init');
     course.git('add', '--all');
   }
   expect(copyCourse(course, origin)).toMatchObject({
-    files: [...shared, ...Object.keys(handouts)].sort(),
-    ownModules: Object.keys(own).sort(),
+    files: [...new Set([...shared, ...Object.keys(handouts)])].sort(),
+    ownExercises: Object.keys(own).sort(),
     leftOut: [],
   });
 
-  course.write(inStage({ 'election.test.ts': "import './mine.ts';" }));
-  expect(() => copyCourse(course, origin)).toThrow(/election\.test\.ts imports exercises\/03-election\/mine\.ts/);
+  for (const name of ['election.test.ts', 'more.test.ts']) {
+    course.write({ ...handouts, ...inStage({ [name]: "import '../election-solution.ts';" }) });
+    expect(() => copyCourse(course, origin)).toThrow(`${name} imports exercises/election-solution.ts`);
+  }
+});
+
+test('a link from a task does not hand out a file that Git does not track', () => {
+  const course = repository(temporaryFolder());
+  course.git('init');
+  course.commit({ ...emptyFiles(shared), 'exercises/03-election/README.md': '[Notes](notes.md)' });
+  course.write({ 'exercises/03-election/notes.md': '' });
+  expect(copyCourse(course)).toMatchObject({ files: shared, leftOut: ['exercises/03-election/notes.md'] });
 });
 
 test('a course in a subfolder of a repository hands out its tracked files, and names that repository’s commit', () => {
@@ -93,7 +113,7 @@ test('a course in a subfolder of a repository hands out its tracked files, and n
 
 test('a commit that npm packs without Git keeps its handouts, but not the mentor’s guide or course', () => {
   const course = repository(temporaryFolder());
-  const handouts = ['docs/handout.md', 'exercises/03-election/worksheet.md'];
+  const handouts = ['docs/handout.md'];
   course.write(emptyFiles([...shared, ...handouts, ...withheld, ...courses]));
   expect(copyCourse(course, 'npm')).toMatchObject({ files: [...shared, ...handouts].sort(), leftOut: courses });
 });

@@ -59,7 +59,7 @@ export async function writeStudentFolder(
     );
   const packages = copyPackages(copy, targetFolder);
   if (copy.leftOut.length > 0) printLine(t('hand-out-left-out', { files: formatPaths(copy.leftOut) }));
-  if (copy.ownModules.length > 0) printLine(t('hand-out-own-modules', { files: formatPaths(copy.ownModules) }));
+  if (copy.ownExercises.length > 0) printLine(t('hand-out-own-exercises', { files: formatPaths(copy.ownExercises) }));
   cpSync(await pagesOf(root, printLine), join(targetFolder, 'packages/workbench/dist'), { recursive: true });
   await sealSuites(targetFolder);
   await sealReferences(targetFolder);

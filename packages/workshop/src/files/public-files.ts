@@ -1,8 +1,10 @@
 /** Decides which files of the course the book, the site, a kit and a starter may contain. Any other file can be the mentor's own. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
+import { unescape as decodeUrl } from 'node:querystring';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
+import { tryRead } from '@weekend/system/files/atomic-file';
 import { displayPath } from '@weekend/system/paths';
 import { runProgram } from '@weekend/system/programs';
 import { stages } from '../stages.ts';
@@ -64,9 +66,19 @@ function listStagesAndManual(folder: string): string[] {
   const found = new Set(['README.md', 'README.ja.md', ...listStageFiles()]);
   // The loop also visits the paths that it adds.
   for (const path of found) {
-    if (!path.endsWith('.md') || path.startsWith('docs/mentor/') || !existsSync(join(folder, path))) continue;
-    for (const link of readFileSync(join(folder, path), 'utf8').match(/(?<=\]\()[^)#\s:]+/g) ?? [])
-      found.add(posix.join(posix.dirname(path), link));
+    if (!path.endsWith('.md') || path.startsWith('docs/mentor/')) continue;
+    for (const link of listLinks(folder, path)) found.add(link);
   }
   return [...found];
+}
+
+/** Matches the target of `[text](target)` and of `[name]: target`. It can stand between `<` and `>`. */
+const linkTarget = /(?:\]\(|^\[[^\]]+\]: *)(?:<([^>#:]+)|([^)#\s:]+))/gm;
+
+/** Returns the targets of a Markdown page's links and pictures, except those in comments. All paths begin at `folder`. */
+export function listLinks(folder: string, page: string): string[] {
+  const text = tryRead(join(folder, page)).replaceAll(/<!--.*?-->/gs, '');
+  return [...text.matchAll(linkTarget)].map(([, bracketed, plain = '']) =>
+    posix.join(posix.dirname(page), decodeUrl(bracketed ?? plain)),
+  );
 }
