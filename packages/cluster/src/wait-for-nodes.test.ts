@@ -1,5 +1,6 @@
 /** Tests that the error of a crashed node is found in its log. */
 import { Readable } from 'node:stream';
+import { CommandRefused } from '@weekend/system/errors';
 import { expect, test } from 'vitest';
 import type { RunningCluster } from './running-cluster.ts';
 import { lastLogLines } from './wait-for-nodes.ts';
@@ -32,4 +33,14 @@ test('finds an error after a very long line, and does not take the rest of that 
   const long = dated(`print ${'x'.repeat(1e6)}`);
   expect(await read(long, ...error)).toBe(error.join('\n'));
   expect(await read(long)).toBe('');
+});
+
+test('a log that Docker or the file system refuses to read has no error, but our own mistake is thrown', async () => {
+  const readFailing = (cause: Error): Promise<string> => {
+    const readLog = (): AsyncIterable<string> => new Readable().destroy(cause);
+    return lastLogLines({ readLog } as unknown as RunningCluster, 'n1');
+  };
+  expect(await readFailing(new CommandRefused('Docker reported an error'))).toBe('');
+  expect(await readFailing(Object.assign(new Error('EACCES'), { syscall: 'open' }))).toBe('');
+  await expect(readFailing(new TypeError('a bug'))).rejects.toThrow('a bug');
 });

@@ -5,6 +5,9 @@ import { taskSettings } from '../swarm/grade-in-one-container.ts';
 import { isolatedNetwork, serviceOf } from '../swarm/grade-in-swarm.ts';
 import { type ContainerOptions, startContainer } from './container.ts';
 
+/** An engine that compresses logs needs at least two files. */
+const logOptions = { 'max-size': '10m', 'max-file': '2' };
+
 /** The tests compare all settings of the host, so that an added one such as `Privileged` fails too. */
 const isolated = {
   NetworkMode: 'none',
@@ -14,7 +17,7 @@ const isolated = {
   SecurityOpt: ['no-new-privileges'],
   CpuPeriod: 100_000,
   CpuQuota: 200_000,
-  LogConfig: expect.anything(),
+  LogConfig: { Type: 'json-file', Config: logOptions },
 };
 const judgeCapabilities = ['CAP_SETUID', 'CAP_SETGID', 'CAP_KILL'];
 const onlyMemory = [expect.objectContaining({ Type: 'tmpfs' })];
@@ -58,5 +61,6 @@ test('a task of a swarm has only an internal network, a read-only root and three
     ContainerSpec: { ReadOnly: true, CapabilityDrop: ['ALL'], CapabilityAdd: judgeCapabilities, Mounts: onlyMemory },
     Resources: { Limits: { MemoryBytes: 2 ** 31, Pids: 128 } },
     Networks: [{ Target: network.Name }],
+    LogDriver: { Name: 'json-file', Options: logOptions },
   });
 });

@@ -2,7 +2,8 @@
 import { Readable } from 'node:stream';
 import Docker from 'dockerode';
 import { expect, test, vi } from 'vitest';
-import { followLog } from './log-stream.ts';
+import { CommandRefused } from '../errors.ts';
+import { followLog, readLog } from './log-stream.ts';
 
 function createFrame(time: string, text: string): Buffer {
   const line = Buffer.from(`2026-01-01T00:00:${time} ${text}\n`);
@@ -44,4 +45,10 @@ test.each(['00.00000000#Z', '0#.662732000Z', '0#Z', '00+09:00', '00.#+09:00'])(
 
 test('an error of the engine ends the log', async () => {
   await expect(follow({ inspect: () => Promise.reject(engineError(500)) })).rejects.toThrow('refused');
+});
+
+test('a log that the engine cannot read gives its reason as an error for the user', async () => {
+  const dial = (_: object, done: (error: Error) => void): void => done(engineError(501));
+  const container = { modem: { dial } } as unknown as Docker.Container;
+  await expect(readLog(container, 'all').next()).rejects.toThrow(new CommandRefused('Docker reported "refused"'));
 });

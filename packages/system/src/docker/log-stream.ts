@@ -3,7 +3,7 @@ import { PassThrough, type Readable } from 'node:stream';
 import { finished } from 'node:stream/promises';
 import { setTimeout as pause } from 'node:timers/promises';
 import type Docker from 'dockerode';
-import { type EngineError, ignoreNotFound } from './errors.ts';
+import { type EngineError, ignoreNotFound, toDockerError } from './errors.ts';
 
 const bothStreams = { stdout: true, stderr: true } as const;
 
@@ -19,7 +19,9 @@ export async function* readLog(container: Docker.Container, tail: number | 'all'
       { ...request, options: { ...bothStreams, tail }, statusCodes: { 200: true } },
       (error: Error | null, response: unknown) => (error ? reject(error) : resolve(response as Readable)),
     ),
-  ).catch(ignoreNotFound);
+  )
+    .catch(ignoreNotFound)
+    .catch(toDockerError);
   // The user may have removed the container.
   if (!stream) return;
 
@@ -69,7 +71,7 @@ export async function followLog(
 
 /** Ignores an aborted signal, a lost connection, and a container that is missing (404) or is being removed (409). */
 function ignoreInterruption(error: EngineError): void {
-  if (![undefined, 404, 409].includes(error.statusCode)) throw error;
+  if (![undefined, 404, 409].includes(error.statusCode)) toDockerError(error);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Tests the generator's decision as a table: a command line and facts, and the files, the message or the refusal that follow. */
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
+import { parseYaml } from '../document.ts';
 import { readFlags } from '../dropped-flags.ts';
 import { type GeneratedFile, parseGeneratedFile } from '../generated-file.ts';
 import { parseOptions } from '../options.ts';
@@ -112,4 +113,14 @@ test.each([
 ])('%s binds the nodes to %j', (command, machines) => {
   const { file } = decideFor(command, { ...stack, swarmMachines: ['a', 'b', 'c'] });
   expect(Object.values(machinesIn(file.text))).toEqual(machines);
+});
+
+test.each<[string, Facts]>([
+  ['2', noCompose],
+  ['2 --swarm', noStack],
+])('the log of each node has a limit: %s', (command, facts) => {
+  const node = { logging: { driver: 'json-file', options: { 'max-size': '10m', 'max-file': '2' } } };
+  expect(parseYaml(decideFor(command, facts).file.text).contents).toMatchObject({
+    services: { node1: node, node2: node },
+  });
 });
