@@ -10,9 +10,10 @@ export const gossip: Membership = {
     state.healthScore = 0;
   },
   onUpdate(state, update, world) {
-    const before = state.members[update.member]?.status;
+    const known = state.members[update.member];
+    const isSameSuspicion = known?.status === 'suspect' && known.incarnation === update.incarnation;
     const setTimer = (timer: `suspicion ${string}`) => {
-      if (before !== 'suspect') world.setTimer(timer, suspicionTimeout(liveMembers(state).length + 1));
+      if (!isSameSuspicion) world.setTimer(timer, suspicionTimeout(liveMembers(state).length + 1));
     };
     reference.onUpdate(state, update, withChanges(world, { setTimer }));
     state.healthScore = 0;
