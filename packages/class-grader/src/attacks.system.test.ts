@@ -6,6 +6,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { fingerprintOf } from '@weekend/workshop/files/code-hash';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
 import { election, referenceText, submission } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
@@ -15,7 +16,6 @@ import { sandboxAttacks } from '../testing/compromised-sandbox.ts';
 import { compromisedSandbox } from '../testing/start-compromised-sandbox.ts';
 import { defaultIsolatedLimits } from './isolated-limits.ts';
 import { judgeSubmission } from './judge-submission.ts';
-import { fingerprintOf } from './results.ts';
 import { runIsolated } from './run-isolated.ts';
 import { processSandbox } from './sandbox/process-sandbox.ts';
 import type { SandboxProvider } from './sandbox/sandbox.ts';

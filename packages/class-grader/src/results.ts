@@ -1,10 +1,9 @@
 /** Stores the results of a class on disk: one file per student and stage, written atomically. */
 import { createHash } from 'node:crypto';
-import { readFileSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { listFilesBelow } from '@weekend/grading/list-folder';
 import { tryReadJson, writeFileAtomic } from '@weekend/system/files/atomic-file';
-import { root } from '@weekend/system/paths';
+import { fingerprintOf } from '@weekend/workshop/files/code-hash';
 import type { Grade } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
 import type { IsolatedLimits } from './isolated-limits.ts';
@@ -94,16 +93,3 @@ function codeFingerprint(): string {
   );
   return cachedFingerprint;
 }
-
-/** Returns a hash of all code in these folders. Paths are relative to the repository root. */
-export function fingerprintOf(folders: readonly string[]): string {
-  const hash = createHash('sha256');
-  for (const file of folders.flatMap((folder) => codeBelow(join(root, folder))))
-    hash.update(`\0${file.slice(root.length)}\0`).update(readFileSync(file));
-  return hash.digest('hex').slice(0, 16);
-}
-
-const codeBelow = (folder: string): string[] =>
-  listFilesBelow(folder, ['node_modules'])
-    .filter((path) => path.endsWith('.ts') && !path.endsWith('.test.ts'))
-    .map((path) => join(folder, path));

@@ -7,6 +7,7 @@ import type { BookIndex, Module, StageCard, TaskPage } from '../server/http-type
 export interface SiteData extends EditorData {
   solutions: { modules: readonly Module[]; files: CompiledFiles };
   welcome: Picture;
+  'tests-hash': string;
   [name: `goals/${string}`]: readonly PlayedScene[];
   [name: `cards/${string}`]: readonly StageCard[];
   [name: `book/${string}`]: BookIndex;

@@ -1,4 +1,4 @@
-/** Grades the files that have changed since their last grade, such as those in a new clone of the student's folder. */
+/** Grades the stages whose files or tests have changed since their last grade, as in a new clone or after an update. */
 
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';

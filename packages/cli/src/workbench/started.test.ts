@@ -14,7 +14,7 @@ function readStarted(stage: Stage, text: string): boolean[] {
   const file = submission(text);
   const at = { ...workspacePaths, studentFile: () => file };
   const source = { ...stage, file: 'main.ts', stub: workspacePaths.originalStub(stage), steps: [] };
-  const site = createBrowserStore({ read: () => ({ 'main.ts': text }), write() {}, lastStage: null }, [source], []);
+  const site = createBrowserStore({ read: () => ({ 'main.ts': text }), write() {}, lastStage: null }, [source], [], '');
   return [workIn(at), site.work].map((work) => work.editedAt(stage) !== undefined);
 }
 
@@ -55,7 +55,7 @@ test('the site reads the same modules as the terminal', () => {
     entries[`own/${name}`] = text;
   }
   const source = { ...stage, file: 'own/main.ts', stub: '', steps: [] };
-  const site = createBrowserStore({ read: () => entries, write() {}, lastStage: null }, [source], []);
+  const site = createBrowserStore({ read: () => entries, write() {}, lastStage: null }, [source], [], '');
   for (const work of [workIn({ ...workspacePaths, studentFile: () => file }), site.work])
     expect(work.solutionOf(stage)).toEqual({
       text: main,

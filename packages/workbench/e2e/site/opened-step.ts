@@ -1,6 +1,6 @@
 /** Checks what a step shows before any grade. The site's tests call these checks. */
 import { expect } from 'vitest';
-import { passedWork, storeWork, type Visitor } from './student.ts';
+import { passedWork, storedGrade, storeWork, type Visitor } from './student.ts';
 
 export async function checkNoGrade({ server, page }: Visitor): Promise<void> {
   await page.goto(`${server.url}#/grade/election`);
@@ -12,7 +12,10 @@ export async function checkNoGrade({ server, page }: Visitor): Promise<void> {
 
 export async function checkStepWithoutHints(visitor: Visitor): Promise<void> {
   const { server, page } = visitor;
-  await storeWork(visitor, { ...passedWork('05'), 'unwritten/kv-store': 'onConfirmTimeout' });
+  await storeWork(visitor, {
+    ...passedWork('05'),
+    'grades/kv-store': storedGrade('05', [], { unwritten: ['onConfirmTimeout'] }),
+  });
   const error = new Promise<Error>((resolve) => page.on('pageerror', resolve));
   await page.goto(`${server.url}#/grade/kv-store/default-reads`);
   const task = page.locator('.step-column').getByText('onConfirmTimeout').first();

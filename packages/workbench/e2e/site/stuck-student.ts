@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { checkpointFile, findStage } from '@weekend/workshop/stages';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { correct, passedWork, storeWork, terminalCommand, type, type Visitor } from './student.ts';
+import { correct, passedWork, storedGrade, storeWork, terminalCommand, type, type Visitor } from './student.ts';
 
 const replication = 'exercises/04-log-replication/log-replication.ts';
 
@@ -76,7 +76,7 @@ export async function checkAllSkipped({ server, page }: Visitor): Promise<void> 
 
 export async function checkOptionalStep(visitor: Visitor): Promise<void> {
   const { server, page } = visitor;
-  await storeWork(visitor, { ...passedWork('03', '04', '05'), 'progress/kv-store/indexes': 'not-written' });
+  await storeWork(visitor, { ...passedWork('03', '04', '05'), 'grades/kv-store': storedGrade('05', ['indexes']) });
   await page.goto(`${server.url}#/grade/kv-store/indexes`);
   await openHints(page);
   await page.locator('.hints').getByRole('link', { name: 'Run your own cluster' }).click();

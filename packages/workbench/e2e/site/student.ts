@@ -3,6 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { displayPath, root } from '@weekend/system/paths';
+import { hashTests } from '@weekend/workshop/files/code-hash';
 import { findStage, referenceFile, stubFile } from '@weekend/workshop/stages';
 import type { Browser, Page } from 'playwright-core';
 import { onTestFailed, onTestFinished } from 'vitest';
@@ -53,9 +54,22 @@ export const passedWork = (...names: string[]): Record<string, string> =>
       .map((name) => findStage(name))
       .flatMap((stage) => [
         [displayPath(stubFile(stage)), readFileSync(referenceFile(stage), 'utf8')],
-        ...stage.milestones.map(({ id }) => [`progress/${stage.name}/${id}`, 'passed']),
+        [`grades/${stage.name}`, storedGrade(stage.name)],
       ]),
   );
+
+/** Returns a stored grade that passes all milestones of a stage, except those in `unwritten`. */
+export function storedGrade(name: string, unwritten: readonly string[] = [], more: object = {}): string {
+  const states = findStage(name).milestones.map(({ id }) => [id, unwritten.includes(id) ? 'not-written' : 'passed']);
+  const points = { earned: 0, possible: 0 };
+  return JSON.stringify({
+    passed: true,
+    points,
+    milestones: Object.fromEntries(states),
+    testsHash: hashTests(),
+    ...more,
+  });
+}
 
 /** Replaces the text of the editor. */
 export async function type(page: Page, text: string): Promise<void> {

@@ -10,9 +10,13 @@ import { store, stored } from '../work/storage.ts';
 import { type BrowserStore, createBrowserStore } from '../work/student-store.ts';
 
 export async function openStore(): Promise<BrowserStore> {
-  const [sources, cards] = await Promise.all([loadData('stages'), loadData(`cards/${language.peek()}`)]);
+  const [sources, cards, testsHash] = await Promise.all([
+    loadData('stages'),
+    loadData(`cards/${language.peek()}`),
+    loadData('tests-hash'),
+  ]);
   const keys = { read: () => stored.peek(), write: store, lastStage: readPreference('weekend-stage') };
-  return createBrowserStore(keys, sources, cards);
+  return createBrowserStore(keys, sources, cards, testsHash);
 }
 
 /** Returns whether the ending is closed now. */

@@ -28,8 +28,13 @@ export interface BrowserStore {
 
 type Source = Pick<EditorStage, 'name' | 'file' | 'stub' | 'handlers' | 'steps'>;
 
-/** `blank`: the cards of a new student. */
-export function createBrowserStore(keys: Keys, sources: readonly Source[], blank: readonly StageCard[]): BrowserStore {
+/** `blank`: the cards of a new student. `testsHash` identifies the tests of this build of the site. */
+export function createBrowserStore(
+  keys: Keys,
+  sources: readonly Source[],
+  blank: readonly StageCard[],
+  testsHash: string,
+): BrowserStore {
   const sourceOf = (name: string): Source => sources.find((each) => each.name === name) as Source;
   const textOf = (name: string): string => keys.read()[sourceOf(name).file] ?? sourceOf(name).stub;
   const stages = blank.map((card) => ({ ...card, name: card.stage, handlers: sourceOf(card.stage).handlers }));
@@ -50,6 +55,7 @@ export function createBrowserStore(keys: Keys, sources: readonly Source[], blank
     editedAt,
     solutionOf: ({ name }) => ({ text: textOf(name), modules: readModules(keys.read(), sourceOf(name).file) }),
     stepsOf: ({ name }) => sourceOf(name).steps,
+    hashTests: () => testsHash,
   };
   const names = sources.map(({ name }) => name);
   const read = (): Student => readStudent(keys.read(), names, (name, text) => identify(name, text).stageHash);

@@ -24,7 +24,7 @@ export function apply(student: Student, event: StudentEvent, work: Work): Studen
   const { startOf } = view(student, work);
   switch (event.kind) {
     case 'graded':
-      return applyGrade(student, event, startOf(event.stage, event.files.text));
+      return applyGrade(student, event, startOf(event.stage, event.files.text), work.hashTests());
     case 'asked-for-report':
       return withStart(student, event.stage, withRequestedReport(startOf(event.stage), event.milestone));
     case 'reset':
@@ -50,7 +50,7 @@ export function apply(student: Student, event: StudentEvent, work: Work): Studen
   }
 }
 
-function applyGrade(student: Student, { stage, grade, files }: Graded, start: StepStart): Student {
+function applyGrade(student: Student, { stage, grade, files }: Graded, start: StepStart, testsHash: string): Student {
   const { grades, skips, endings } = student;
   const { name } = stage;
   const hasPassed = passesMainPath(stage, grade.milestones);
@@ -60,7 +60,10 @@ function applyGrade(student: Student, { stage, grade, files }: Graded, start: St
   return {
     ...withStart(student, stage, startAfterGrade(stage, start, grade, files.text)),
     // In step 0, the student has started the stage again, so its last grade says nothing about this file.
-    grades: { ...grades, [name]: toSavedGrade(stage, grade, files, start.step === 0 ? undefined : grades[name]) },
+    grades: {
+      ...grades,
+      [name]: toSavedGrade(stage, grade, files, testsHash, start.step === 0 ? undefined : grades[name]),
+    },
     skips: { ...skips, [name]: skip },
     endings: reopened ? endings.filter((each) => each.name !== reopened.name) : endings,
   };

@@ -42,6 +42,8 @@ export interface Work {
   editedAt(stage: NamedStage): number | undefined;
   solutionOf(stage: NamedStage): Solution;
   stepsOf(stage: NamedStage): StepStart['steps'];
+  /** Identifies the tests that a grade runs now. */
+  hashTests(): string;
 }
 
 /** Each mistake has its own hints. */

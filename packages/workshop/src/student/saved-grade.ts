@@ -25,14 +25,16 @@ export interface SavedGrade {
   shown?: { id: string; kind: Failure['kind']; handler?: string | undefined; isAttempted?: true };
   /** Set if no milestone could be tested, for example after a syntax error. */
   doesNotLoad?: true;
-  /** With `doesNotLoad`: the error, as an encoded text. Missing in the files of earlier releases. */
-  loadError?: string;
+  /** If `shown` is a problem, such as a syntax error or an endless loop: its encoded texts. Missing in the files of 0.24.0 and earlier. */
+  problem?: { message: string; hint: string };
   /** The lines that ran in the failure of `shown`, for `diff`. */
   failureLines?: FailureLines;
   /** The hash of the graded file. Missing in the files of earlier releases. */
   hash?: string;
   /** The hash of the graded helper files. Missing in the files of earlier releases. */
   helpersHash?: string;
+  /** The hash of the tests that gave this grade. Missing in the files of 0.24.0 and earlier. */
+  testsHash?: string;
   /** The graded file's unwritten functions. Only the site of 0.14.0 and earlier has stored them. */
   unwritten?: readonly string[] | undefined;
 }
@@ -41,15 +43,17 @@ export const toSavedGrade = (
   stage: StageOutline,
   grade: Grade,
   files: StageFiles,
+  testsHash: string,
   before?: SavedGrade,
 ): SavedGrade => ({
   ...summarize(stage, grade),
   ...keepPosition(grade, before),
   hash: files.hash,
   helpersHash: files.helpersHash,
+  testsHash,
 });
 
-/** Returns whether a grade belongs to these files. A grade of an earlier release has fewer hashes, which are enough. */
+/** Returns whether a grade was made from these files, with any tests. A grade of an earlier release has fewer hashes. */
 export function isGradeOf(grade: SavedGrade | undefined, files: StageFiles | undefined): boolean {
   if (!grade || !files) return false;
   return (grade.hash ?? files.hash) === files.hash && (grade.helpersHash ?? files.helpersHash) === files.helpersHash;
@@ -71,7 +75,7 @@ function summarize(stage: StageOutline, { submission, passed, points, milestones
   const hadPassed = milestones.flatMap((each) => (each.hadPassed ? [each.id] : []));
   const parts = milestones.flatMap((each) => (each.part?.next ? [[each.id, each.part] as const] : []));
   const { id, failure, isAttempted } = chooseFailure(stage, milestones) ?? {};
-  const loadError = failure?.encoded?.message ?? '';
+  const { message = '', hint = '' } = { ...failure, ...failure?.encoded };
   return {
     passed,
     points,
@@ -89,7 +93,8 @@ function summarize(stage: StageOutline, { submission, passed, points, milestones
           ...(isAttempted && { isAttempted }),
         },
       }),
-    ...(hasLoadError({ milestones }) && { doesNotLoad: true, loadError }),
+    ...(failure?.kind === 'problem' && { problem: { message, hint } }),
+    ...(hasLoadError({ milestones }) && { doesNotLoad: true }),
     ...(failure?.executed && { failureLines: listFailureLines(failure, submission) }),
   };
 }

@@ -55,7 +55,7 @@ export type Reached = 'skipped' | 'unfinished' | 'needs-points' | 'done';
 export interface StageVerdict {
   /**
    * What a view says about the current files. In two states, the results belong to earlier files:
-   * - `ungraded`: the files have changed since their last grade.
+   * - `ungraded`: the files or the tests have changed since the last grade.
    * - `untestable`: the last grade could not test the files, for example after a syntax error or in an endless loop.
    */
   state: Reached | 'ungraded' | 'untestable';

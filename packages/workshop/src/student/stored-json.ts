@@ -17,11 +17,14 @@ export const isSavedGrade = (value: unknown): value is SavedGrade =>
   isRecord(value.milestones) &&
   Array.isArray(value.current ?? []) &&
   Array.isArray(value.hadPassed ?? []) &&
-  typeof (value.loadError ?? '') === 'string' &&
+  (value.problem === undefined || isProblem(value.problem)) &&
   isListOfLists(value.failureLines ?? []) &&
   isRecord(value.points) &&
   Number.isFinite(value.points.earned) &&
   Number.isFinite(value.points.possible);
+
+const isProblem = (value: unknown): boolean =>
+  isRecord(value) && typeof value.message === 'string' && typeof value.hint === 'string';
 
 const isListOfLists = (value: unknown): boolean => Array.isArray(value) && value.every(Array.isArray);
 

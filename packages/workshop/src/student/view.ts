@@ -37,7 +37,7 @@ export interface StudentView {
   hasOpenedHints(stage: NamedStage, milestone: string, count: number): boolean;
 }
 
-/** What the tests of the main path say about exactly the current files. */
+/** What the current tests of the main path say about exactly the current files. */
 export type FileCheck = 'untouched' | 'ungraded' | 'failed' | 'passed';
 
 export interface FileFacts {
@@ -78,7 +78,7 @@ export function view({ grades, starts, skips, hints, endings }: Student, work: W
   function checkOf(stage: NamedStage): FileCheck {
     const grade = grades[stage.name];
     if (work.editedAt(stage) === undefined) return 'untouched';
-    if (!isGradeOf(grade, work.filesOf(stage))) return 'ungraded';
+    if (!isGradeOf(grade, work.filesOf(stage)) || grade?.testsHash !== work.hashTests()) return 'ungraded';
     return findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ? 'failed' : 'passed';
   }
 
@@ -145,6 +145,6 @@ function describeGrade<Stage extends NamedStage>(
     // A newer release can have more milestones than the saved grade.
     passed: grade?.passed === true && milestones.every(({ state, points }) => state === 'passed' || points === 0),
     graded: grade !== undefined,
-    ...(grade?.doesNotLoad && { loadError: grade.loadError ?? '' }),
+    ...(grade?.doesNotLoad && { loadError: grade.problem?.message ?? '' }),
   };
 }

@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 
 import { expect, test } from 'vitest';
 import { election } from '../../testing/submissions.ts';
 import { createTestWorkspace, saveGraded } from '../../testing/test-workspace.ts';
+import { hashTests } from '../files/code-hash.ts';
 import type { Grade } from '../grade.ts';
 import { readGrades } from './formats/progress-file.ts';
 import { hashText } from './read-work.ts';
@@ -34,6 +35,7 @@ test('stores a grade, and replaces it by a later one', () => {
         shown: { id: 'majority', kind: 'broken' },
         hash: hashText('written'),
         helpersHash: hashText(''),
+        testsHash: hashTests(),
       },
     },
   });

@@ -17,7 +17,7 @@ export interface TableFile {
   whyReplaced: string | undefined;
 }
 
-/** A student's file runs if exactly its current files have passed the main path of its stage, and it is not skipped. */
+/** A student's file runs if exactly its current files have passed the current tests of its stage's main path, and it is not skipped. */
 export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile[] {
   const student = viewStudent(at);
   return stages
@@ -29,7 +29,7 @@ export function chooseTableFiles(at: WorkspacePaths = workspacePaths): TableFile
       const [untested] = Object.keys(grade?.kept ?? {});
       const milestone = findUnpassed(stage, (id) => grade?.milestones[id] === 'passed') ?? untested;
       const step = stepOf(readTask(stage), milestone);
-      const needsGrade = !grade?.hash || student.checkOf(stage) === 'ungraded';
+      const needsGrade = !grade || student.checkOf(stage) === 'ungraded';
       const whyReplaced = needsGrade
         ? t(grade ? 'seat-changed' : 'seat-not-graded', { command: `${weekendCommand()} grade ${stage.number}` })
         : milestone && t('seat-not-passed', { step: step?.number ?? 1 });

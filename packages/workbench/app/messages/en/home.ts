@@ -29,7 +29,7 @@ export const home = {
   legend: 'Each dot is a milestone: a test for your code. It turns green when your code passes.',
   skipped: 'skipped',
   done: 'done',
-  ungraded: 'changed, not graded',
+  ungraded: 'needs a new grade',
   unconfirmed: 'not connected',
   untestable: 'cannot be tested now',
   progress: (passed: number, all: number) => `${passed} of ${all} steps passed`,

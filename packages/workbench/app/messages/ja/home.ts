@@ -30,7 +30,7 @@ export const home: TranslatedWords<'home'> = {
   legend: '丸はマイルストーン（コードのテスト）です。合格すると緑になります。',
   skipped: 'スキップ',
   done: '完了',
-  ungraded: '変更後は未採点',
+  ungraded: '再採点が必要',
   unconfirmed: '未接続',
   untestable: '今はテストできません',
   progress: (passed, all) => `${all} ステップ中 ${passed} ステップに合格`,
