@@ -1,35 +1,78 @@
-/** Tests the step viewer. */
+/** Tests the view of a failing run, and its text for a pipe. */
 import { stripVTControlCharacters } from 'node:util';
-import type { Shape } from '@weekend/protocol';
-import type { Step } from '@weekend/trace-view/text';
+import type { CallValues } from '@weekend/grading/code-lines';
+import type { Shape, Trace } from '@weekend/protocol';
+import { displayWidth } from '@weekend/system/terminal/text';
+import type { Failure } from '@weekend/workshop/grade';
+import { findStage } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
-import { renderStep, stepAfterKey } from './step-viewer.ts';
+import type { Key } from '../watch/keys.ts';
+import { plainRunLines } from './call-lines.ts';
+import { StepViewer } from './step-viewer.ts';
 
-const steps: Step<Shape>[] = ['one', 'two', 'three'].map((text, i) => ({
-  event: i,
-  at: i,
-  text,
-  node: 'n1',
-  state: { term: i },
-  changes: i === 0 ? [] : [{ path: 'term', before: i - 1, after: i }],
-  effects: [],
-}));
+const stage = findStage('gossip');
 
-test('keys move forward, back, to the first and to the last step, or quit', () => {
-  expect(stepAfterKey({ name: 'return' }, 0, 3)).toBe(1);
-  expect(stepAfterKey({ name: 'n' }, 2, 3)).toBe(2);
-  expect(stepAfterKey({ name: 'p' }, 1, 3)).toBe(0);
-  expect(stepAfterKey({ name: 'left' }, 0, 3)).toBe(0);
-  expect(stepAfterKey({ name: 'end' }, 0, 3)).toBe(2);
-  expect(stepAfterKey({ name: 'x' }, 1, 3)).toBe(1);
-  expect(stepAfterKey({ name: 'q' }, 1, 3)).toBeUndefined();
-  expect(stepAfterKey({ name: 'c', ctrl: true }, 1, 3)).toBeUndefined();
+function callOf(number: number, texts: string[], event?: number): CallValues {
+  const place = { file: 'gossip.ts', line: 7 };
+  const runs = texts.map((text) => ({ repetitions: [], inputs: [{ kind: 'value' as const, text }], results: [] }));
+  const turn = event === undefined ? {} : { turn: { event, node: 'n1' } };
+  return { name: 'f', number, ...turn, lines: [{ ...place, text: 'x++;' }], printed: [], rows: [{ ...place, runs }] };
+}
+
+const failureOf = (fields: Partial<Failure>): Failure => ({
+  kind: 'broken',
+  rule: 'the rule',
+  message: '',
+  story: [],
+  replay: '',
+  hint: '',
+  ...fields,
 });
 
-test('shows the previous steps, the current step with the node’s state, and at the end the broken rule', () => {
-  const shown = (place: number) =>
-    renderStep(steps, place, ['✘ the rule']).map((line) => stripVTControlCharacters(line));
-  expect(shown(1)).toEqual(expect.arrayContaining(['       one', '2/3  two', '        term: 0 → 1', '    term 1']));
-  expect(shown(1)).not.toContain('✘ the rule');
-  expect(shown(2)).toContain('✘ the rule');
+function screenAfter(failure: Failure, ...keys: Key[]): string {
+  const viewer = new StepViewer(stage, failure, 'q quit');
+  let lines = viewer.render(24, 80);
+  for (const key of keys) {
+    viewer.press(key);
+    lines = viewer.render(24, 80);
+  }
+  expect(lines).toHaveLength(24);
+  expect(Math.max(...lines.map((line) => displayWidth(line)))).toBeLessThanOrEqual(80);
+  return stripVTControlCharacters(lines.join('\n'));
+}
+
+test('starts at the report’s call, and moves by call or by event', () => {
+  const trace = [1, 2, 3, 4].map((at) => ({ kind: 'crash', at, node: `n${at}` })) as unknown as Trace<Shape>;
+  const calls = [callOf(10, ['x = 1'], 0), callOf(11, ['x = 2'], 2), callOf(12, ['x = 3'], 3)];
+  const failure = failureOf({ trace, calls, values: calls[1] as CallValues });
+  expect(screenAfter(failure)).toMatch(/^3\/4 .*Call 2 of 3: f at n1.*↳ x = 2/s);
+  expect(screenAfter(failure)).not.toContain('✘ the rule');
+  expect(screenAfter(failure, 'previous', 'previous')).toMatch(/^1\/4 .*↳ x = 1/s);
+  expect(screenAfter(failure, 'up')).toMatch(/^2\/4 [^↳]*$/);
+  expect(screenAfter(failure, 'first', 'next', 'next', 'next')).toMatch(/↳ x = 3.*✘ the rule/s);
+});
+
+test('each pass of a long loop can be reached', () => {
+  const passes = Array.from({ length: 40 }, (_, i) => `i = ${i};`);
+  const failure = failureOf({ calls: [callOf(0, passes)] });
+  expect(screenAfter(failure)).toMatch(/i = 2;\n.*34 more.*\n.*i = 37;/);
+  const pages = [screenAfter(failure, 'all'), screenAfter(failure, 'all', 'down')].join();
+  for (const pass of passes) expect(pages).toContain(pass);
+});
+
+test('a string keeps its spaces', () => {
+  expect(screenAfter(failureOf({ calls: [callOf(0, ['key = "a,   b:  |"'])] }))).toContain('↳ key = "a,   b:  |"');
+});
+
+test('a pipe gets the values of the last 50 calls up to the report’s', () => {
+  const calls = Array.from({ length: 70 }, (_, i) => callOf(i, [`x = ${i};`]));
+  const text = plainRunLines(stage, failureOf({ calls, values: calls[59] as CallValues })).join('\n');
+  expect(text.match(/x = \d+/g)).toEqual(calls.slice(10, 60).map(({ number }) => `x = ${number}`));
+  expect(text).toContain('left out (20)');
+  expect(plainRunLines(stage, failureOf({ calls: calls.slice(0, 50) })).join()).not.toContain('left out');
+});
+
+test('only a failure with a run says that it could not be repeated', () => {
+  expect(plainRunLines(stage, failureOf({})).join()).toContain('could not be repeated');
+  expect(plainRunLines(stage, failureOf({ kind: 'not-written' })).join()).not.toContain('could not be repeated');
 });

@@ -1,64 +1,107 @@
-/** Shows a run step by step in a terminal. Enter, n, → and ↓: next; p, ← and ↑: previous; q: quit. */
-import process from 'node:process';
-import { emitKeypressEvents, type Key } from 'node:readline';
+/** Shows a failing run in a terminal, one call at a time. `replay --steps` and `watch` both use this view. */
 import { t } from '@weekend/messages/t';
-import type { Shape } from '@weekend/protocol';
-import { colorize } from '@weekend/system/terminal/text';
-import type { Step } from '@weekend/trace-view/text';
-import { stateLines, stepLines } from './step-lines.ts';
+import { findReportedCall } from '@weekend/runner/debug/fetch-calls';
+import { colorize, truncate, wrapText } from '@weekend/system/terminal/text';
+import type { Failure } from '@weekend/workshop/grade';
+import type { Stage } from '@weekend/workshop/stages';
+import { joinParts } from '../grade/sections.ts';
+import { splitPages } from '../watch/fit-window.ts';
+import { type Key, onKeys } from '../watch/keys.ts';
+import { openScreen } from '../watch/screen.ts';
+import { callLines, type Frame, framesOf, missingCallLines } from './call-lines.ts';
+import { effectLines, stateLines } from './step-lines.ts';
 
-/** The number of earlier lines that are shown above the current step. */
-const previousSteps = 6;
+/** A line shows this many passes, until the student asks for all. */
+const maxRuns = 6;
 
-export async function showSteps(steps: readonly Step<Shape>[], lastLines: readonly string[]): Promise<void> {
-  const { stdin, stdout } = process;
-  emitKeypressEvents(stdin);
-  stdin.setRawMode(true);
-  stdin.resume();
-  try {
-    await new Promise<void>((resolve) => {
-      let index = 0;
-      const render = () => stdout.write(`\u001B[2J\u001B[H${renderStep(steps, index, lastLines).join('\n')}\n`);
-      stdin.on('keypress', (_text: string, key: Key) => {
-        const next = stepAfterKey(key, index, steps.length);
-        if (next === undefined) resolve();
-        else {
-          index = next;
-          render();
-        }
-      });
-      render();
-    });
-  } finally {
-    stdin.removeAllListeners('keypress');
-    stdin.setRawMode(false);
-    stdin.pause();
+export class StepViewer {
+  readonly #failure: Failure;
+  readonly #frames: readonly Frame[];
+  readonly #closeKey: string;
+  #index: number;
+  #page = 0;
+  #pageCount = 1;
+  #showsAllRuns = false;
+
+  /** Starts at the report's call. `closeKey` names the key with which the caller closes the view. */
+  constructor(stage: Stage, failure: Failure, closeKey: string) {
+    this.#failure = failure;
+    this.#frames = framesOf(stage, failure);
+    this.#closeKey = closeKey;
+    const reported = failure.calls?.[findReportedCall(failure)];
+    this.#index = Math.max(0, reported ? this.#frames.findIndex(({ call }) => call === reported) : 0);
+  }
+
+  /** After the last page of a frame comes the next frame. */
+  press(key: Key): void {
+    const [frames, index] = [this.#frames, this.#index];
+    if (key === 'enter' || key === 'down' || key === 'page') this.#turnPage(1);
+    if (key === 'up') this.#turnPage(-1);
+    if (key === 'next') this.#open(frames.findIndex(({ call }, i) => call && i > index));
+    if (key === 'previous') this.#open(frames.findLastIndex(({ call }, i) => call && i < index));
+    if (key === 'first') this.#open(0);
+    if (key === 'last') this.#open(frames.length - 1);
+    if (key === 'all') this.#showsAllRuns = !this.#showsAllRuns;
+  }
+
+  /** Returns the text of a window. The headings and the keys are always in view. */
+  render(rows: number, columns: number): string[] {
+    const { step, call, stepHeading = [], callHeading = [] } = this.#frames[this.#index] ?? {};
+    const { rule, message } = this.#failure;
+    const isLast = this.#index === this.#frames.length - 1;
+    const heading = [...missingCallLines(this.#failure), ...stepHeading, ...callHeading];
+    const body = joinParts([
+      call ? callLines(call, columns, this.#showsAllRuns ? undefined : maxRuns) : [],
+      step ? [...effectLines(step), ...stateLines(step)] : [],
+      isLast ? [colorize('red', `✘ ${rule}`), ...wrapText(message, '', columns)] : [],
+    ]);
+    const room = Math.max(1, rows - heading.length - 1);
+    const pages = splitPages(body, { rows: room, columns });
+    this.#pageCount = Math.max(1, pages.length);
+    this.#page = Math.min(this.#page, this.#pageCount - 1);
+
+    const page = pages[this.#page] ?? [];
+    const place = { number: this.#page + 1, count: this.#pageCount };
+    const keys = [
+      t('calls-key-call'),
+      t(place.count > 1 ? 'calls-key-page' : 'calls-key-event', place),
+      this.#closeKey,
+    ];
+    const lines = [
+      ...heading,
+      ...page,
+      ...Array<string>(room - page.length).fill(''),
+      colorize('dim', keys.join(' · ')),
+    ];
+    return lines.map((line, i) => (i < heading.length || i === lines.length - 1 ? truncate(line, columns) : line));
+  }
+
+  #turnPage(direction: 1 | -1): void {
+    const page = this.#page + direction;
+    if (page >= 0 && page < this.#pageCount) this.#page = page;
+    else this.#open(this.#index + direction);
+  }
+
+  #open(index: number): void {
+    if (!this.#frames[index]) return;
+    this.#index = index;
+    this.#page = 0;
   }
 }
 
-/** Returns the step to show after a key, or undefined to quit. */
-export function stepAfterKey({ name, ctrl }: Key, index: number, stepCount: number): number | undefined {
-  if (name === 'q' || name === 'escape' || (ctrl && name === 'c')) return undefined;
-  if (['return', 'enter', 'n', 'right', 'down', 'space'].includes(name ?? ''))
-    return Math.min(index + 1, stepCount - 1);
-  if (['p', 'left', 'up', 'backspace'].includes(name ?? '')) return Math.max(index - 1, 0);
-  if (name === 'home') return 0;
-  if (name === 'end') return stepCount - 1;
-  return index;
-}
-
-export function renderStep(steps: readonly Step<Shape>[], index: number, lastLines: readonly string[]): string[] {
-  const step = steps[index] as Step<Shape>;
-  const before = steps
-    .slice(Math.max(0, index - previousSteps), index)
-    .map(({ text }) => colorize('dim', `       ${text}`));
-  return [
-    ...before,
-    ...stepLines(step, index, steps.length),
-    '',
-    ...stateLines(step),
-    ...(index === steps.length - 1 ? ['', ...lastLines] : []),
-    '',
-    colorize('dim', t('walk-keys')),
-  ];
+/** Resolves when the student quits. */
+export async function showSteps(stage: Stage, failure: Failure): Promise<void> {
+  const viewer = new StepViewer(stage, failure, t('key-quit'));
+  const screen = openScreen();
+  const draw = (): void => screen.draw((rows, columns) => viewer.render(rows, columns));
+  const { promise: quit, resolve } = Promise.withResolvers<void>();
+  const stopReading = onKeys((key) => {
+    if (key === 'quit') return resolve();
+    viewer.press(key);
+    draw();
+  });
+  draw();
+  await quit;
+  stopReading();
+  screen.close();
 }

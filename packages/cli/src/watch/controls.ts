@@ -56,7 +56,7 @@ export function createControls({ session, display, course, countHint, hasList, f
     else if (key === 'stages') showList(undefined);
   };
 
-  const actions: Record<Action, () => void> = {
+  const actions: Partial<Record<Action, () => void>> = {
     quit: stop,
     enter,
     next: () => open(session.goOn()),
@@ -66,6 +66,7 @@ export function createControls({ session, display, course, countHint, hasList, f
     hint: () => display.hint(countHint),
     answers: () => session.toggleAnswers(),
     why: () => session.toggleReport('why'),
+    values: () => session.toggleReport('values'),
     compare: () => session.toggleReport('compare'),
     page: () => display.turnPage('page'),
     up: () => display.turnPage('up'),
@@ -73,10 +74,11 @@ export function createControls({ session, display, course, countHint, hasList, f
   };
 
   const onReportKey = (key: Key): void => {
+    if (key !== 'values' && key !== 'quit' && display.pressInViewer(key)) return;
     if (typeof key === 'number' || ['next', 'stages', 'all', 'step', 'hint', 'quit'].includes(key))
       session.closeReport();
     if (typeof key === 'number') display.answerQuestion(key);
-    else actions[key]();
+    else actions[key]?.();
   };
 
   return { open, onKey: (key) => (chosen && key !== 'quit' ? onListKey(key, chosen) : onReportKey(key)) };

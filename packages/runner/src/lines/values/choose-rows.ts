@@ -10,7 +10,7 @@ const maxHelperCalls = 3;
 export function rankRows(all: readonly StatementRun[]): ValueRow[] {
   const runs = all
     .map((run) => ({ ...run, observations: run.observations.filter(isBrief) }))
-    .filter(({ observations }) => observations.some(({ site }) => !/^(parameter|condition)$/.test(site.role)));
+    .filter(({ observations }) => observations.some(({ site }) => !/^(parameter|.*condition)$/.test(site.role)));
   const byStatement = Map.groupBy(
     runs,
     ({ scope, observations }) => `${scope.module.file}:${observations[0]?.site.statement}`,
@@ -38,9 +38,12 @@ function isBrief({ site, text, kind }: Observation): boolean {
 
 /** Returns by how many statements a run falls behind a comparison at the same place. */
 function penaltyOf({ scope, observations }: StatementRun): number {
-  const toolPenalty = functionOf(scope).count > maxHelperCalls ? 20 : 0;
-  if (observations.some(({ site }) => site.role === 'operand')) return toolPenalty;
-  return toolPenalty + (observations.some(isResult) ? 4 : 8);
+  const roles = observations.map(({ site }) => site.role);
+  const toolPenalty = functionOf(scope).count > maxHelperCalls ? 3 : 0;
+  // The last test of a loop is nearly always false.
+  if (roles.includes('loop-condition')) return toolPenalty + 7;
+  if (roles.includes('operand')) return toolPenalty;
+  return toolPenalty + (observations.some(isResult) ? 4 : 6);
 }
 
 const functionOf = (scope: Scope): Scope => (scope.parent ? functionOf(scope.parent) : scope);

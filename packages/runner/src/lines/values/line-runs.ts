@@ -34,7 +34,7 @@ export function groupByStatement(log: readonly Observation[]): StatementRun[] {
   return [...runs];
 }
 
-const isTested = (run: StatementRun | undefined): boolean => run?.observations.at(-1)?.site.role === 'condition';
+const isTested = (run: StatementRun | undefined): boolean => run?.observations.at(-1)?.site.role === 'loop-condition';
 
 /** Returns one row per line. Leaves out the runs that have nothing to show. */
 export function toRows(runs: readonly StatementRun[]): ValueRow[] {
@@ -54,7 +54,7 @@ export const isResult = ({ site }: Observation): boolean => /^(result|field|retu
 
 function toLineRun({ scope, observations }: StatementRun): LineRun {
   const shown = observations.filter(({ text }) => text !== '');
-  const test = shown.find(({ site }) => site.role === 'condition');
+  const test = shown.find(({ site }) => site.role.endsWith('condition'));
   const inputs = toParts(shown.filter((each) => each !== test && !isResult(each)));
   const results = toParts(shown.filter(isResult));
   // `x = 0 → true` would look like a statement about `x`.

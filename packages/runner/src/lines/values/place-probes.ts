@@ -25,14 +25,14 @@ export function placeProbes(program: AnyNode, source: string): Probes {
 }
 
 function watchValue(probes: Probes, node: AnyNode, parent: AnyNode): void {
-  const isBody = parent.type === 'ArrowFunctionExpression' && parent.body === node;
-  if (isBody || parent.type === 'ReturnStatement') probes.watch(node, 'returns');
+  if (syntax.isReturned(node, parent)) probes.watch(node, 'returns');
   if (syntax.isLiteral(node)) return;
 
   if (parent.type === 'Property' && parent.value === node) probes.watch(node, 'field', probes.keyOf(parent));
   else if (syntax.isComparison(parent)) probes.watch(node, syntax.testsKind(parent) ? 'input' : 'operand');
   else if (isInput(node, parent)) probes.watch(node, syntax.isName(node) ? 'name' : 'input');
-  if (syntax.isTest(node, parent) && parent.type !== 'ConditionalExpression') probes.watch(node, 'condition');
+  if (syntax.isTest(node, parent) && parent.type === 'IfStatement') probes.watch(node, 'condition');
+  if (syntax.isTest(node, parent) && syntax.isLoop(parent)) probes.watch(node, 'loop-condition');
 }
 
 /** Returns whether `parent` computes with the value. An operation within another one shows only its own operands. */

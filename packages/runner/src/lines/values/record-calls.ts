@@ -68,7 +68,7 @@ async function record(
   const calls = callsOfFailure(repeated.report).filter((call) => limits.has(call.number) && hasLines(call));
   const byTurn = Map.groupBy(calls, ({ number }) => turns.get(number));
   return calls.map((call) => {
-    const { name, number } = call;
+    const { name, number, printed } = call;
     const { observations = [], limit = 1, hasLaterCode = false } = logOf(call) ?? {};
     const turn = turns.get(number);
     const argument = turn && findOwnArgument(call, byTurn.get(turn) ?? []);
@@ -84,6 +84,7 @@ async function record(
       ...(hasLaterCode && { hasLaterCode }),
       ...(observations.length >= limit && { isCut: true }),
       lines: excerptOf([call, { ...call, lines: Object.fromEntries(lines) }], sources),
+      printed,
       rows,
     };
   });

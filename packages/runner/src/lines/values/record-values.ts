@@ -108,7 +108,7 @@ export class Scope {
   saw<Value>(id: number, value: Value): Value {
     if (!this.#log || !request || this.#log.observations.length >= this.#log.limit) return value;
     const site = this.module.sites[id] as Site;
-    const shown = site.role === 'condition' ? Boolean(value) : value;
+    const shown = site.role.endsWith('condition') ? Boolean(value) : value;
     const text = isWorthShowing(site, shown) ? formatValue(shown, request.room) : '';
     this.#log.observations.push({ scope: this, site, text, kind: kindOf(shown) });
     return value;

@@ -20,7 +20,7 @@ export type Role =
   /** Another value that a statement uses. A `name` is only a variable or a field, and an `input` is computed. */
   | ('name' | 'input')
   /** The test of an `if` or of a loop. */
-  | 'condition'
+  | ('condition' | 'loop-condition')
   /** What a statement stores, puts into an object, or returns. `assigns` is for a target that cannot be read again. */
   | ('result' | 'field' | 'returns' | 'assigns');
 

@@ -23,6 +23,9 @@ export function testsKind(node: AnyNode): boolean {
 export const isTest = (node: AnyNode, parent: AnyNode): boolean =>
   'test' in parent && parent.test === node && parent.type !== 'SwitchCase';
 
+export const isReturned = (node: AnyNode, parent: AnyNode): boolean =>
+  parent.type === 'ReturnStatement' || (parent.type === 'ArrowFunctionExpression' && parent.body === node);
+
 export const isChange = (node: AnyNode): node is AssignmentExpression | UpdateExpression =>
   node.type === 'AssignmentExpression' || node.type === 'UpdateExpression';
 
