@@ -29,21 +29,21 @@ export function rankRows(all: readonly StatementRun[]): ValueRow[] {
   return rows.filter((row) => row === rows.find(({ file, line }) => file === row.file && line === row.line));
 }
 
-/** Leaves out promises, the framework's own forms, and objects that the statement only passes on. */
+/** Leaves out promises, the framework's own forms, and objects, also in a list, that the statement only passes on. */
 function isBrief({ site, text, kind }: Observation): boolean {
   if (text === '' || text.includes('[Promise]') || kind === 'tail') return false;
   if (site.role === 'returns' && text === 'undefined') return false;
-  return kind !== 'object' || !/^(parameter|name|field)$/.test(site.role);
+  return kind === 'primitive' || !text.includes('{') || !/^(parameter|name|field)$/.test(site.role);
 }
 
 /** Returns by how many statements a run falls behind a comparison at the same place. */
 function penaltyOf({ scope, observations }: StatementRun): number {
   const roles = observations.map(({ site }) => site.role);
-  const toolPenalty = functionOf(scope).count > maxHelperCalls ? 3 : 0;
+  const toolPenalty = functionOf(scope).count > maxHelperCalls ? 6 : 0;
   // The last test of a loop is nearly always false.
-  if (roles.includes('loop-condition')) return toolPenalty + 7;
+  if (roles.includes('loop-condition')) return toolPenalty + 20;
   if (roles.includes('operand')) return toolPenalty;
-  return toolPenalty + (observations.some(isResult) ? 4 : 6);
+  return toolPenalty + (observations.some(isResult) ? 12 : 18);
 }
 
 const functionOf = (scope: Scope): Scope => (scope.parent ? functionOf(scope.parent) : scope);

@@ -78,12 +78,12 @@ export function isMachinery(value: object): boolean {
 }
 
 export function isTail(value: object): boolean {
-  const keys = keysOf(value);
+  const keys = lengthOf(value) === undefined ? keysOf(value) : undefined;
   return keys?.length === 2 && keys.join() === 'from,items';
 }
 
 /** Returns the number of items of an array or a typed array. */
-export function lengthOf(value: unknown): number | undefined {
+function lengthOf(value: unknown): number | undefined {
   if (Array.isArray(value)) return value.length;
   return ArrayBuffer.isView(value) && !(value instanceof DataView)
     ? Reflect.get(typedArray, 'length', value)

@@ -1,7 +1,7 @@
 /** Records the values of chosen calls of a student's functions, in the order in which each call computes them. */
 import type { RecordedCall } from '@weekend/protocol';
 import { currentCall, isCallRunning, originalCall } from '@weekend/protocol/execution';
-import { formatValue, isMachinery, isTail, lengthOf, readField } from './format-value.ts';
+import { formatValue, isMachinery, isTail, readField } from './format-value.ts';
 import { type Site, valueRecorderName } from './site.ts';
 
 export interface Observation {
@@ -10,7 +10,7 @@ export interface Observation {
   /** An object is formatted at once, because it can change. Empty if the value is not worth showing. */
   text: string;
   /** A `tail` is the form in which the framework saves the end of a list. */
-  kind: 'primitive' | 'list' | 'object' | 'tail';
+  kind: 'primitive' | 'object' | 'tail';
 }
 
 export interface ValueLog {
@@ -129,7 +129,6 @@ const isObject = (value: unknown): value is object => typeof value === 'object' 
 
 function kindOf(value: unknown): Observation['kind'] {
   if (!isObject(value)) return 'primitive';
-  if (lengthOf(value) !== undefined) return 'list';
   return isTail(value) ? 'tail' : 'object';
 }
 
