@@ -65,7 +65,7 @@ try {
   await page.goto(`${whole.link}#/grade/election/one-vote-a-term`);
   await page.locator('.editor').waitFor();
   whole.save('election', attempt);
-  for (const selector of ['.lanes-deciding', '[data-values]']) await page.locator(selector).first().waitFor();
+  for (const selector of ['.lanes-deciding', '.line-values']) await page.locator(selector).first().waitFor();
   await page.addStyleTag({ content: captions });
   await page.screenshot({ path: join(root, 'docs/figures/workbench.png') });
   await page.close();

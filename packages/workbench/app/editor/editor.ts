@@ -124,9 +124,16 @@ function drawMarks(view: EditorView, file: string, marks: Marks): number[] {
   const { doc } = view.state;
   const lines = new Set(markedLines(marks, file, doc.toString()).filter((line) => line <= doc.lines));
   const starts = [...lines].map((line) => doc.line(line).from);
-  const decorations = starts.map((start) => Decoration.line({ class: marks.kind }).range(start));
   const own = marks.kind === 'ran' ? marks.lines.filter((each) => isInFile(file, each)) : [];
+  const decorations = [...lines].map((line) => {
+    const isOther = own.some((each) => each.line === line && each.isFromOtherCall);
+    return Decoration.line({ class: isOther ? 'ran other-call' : marks.kind }).range(doc.line(line).from);
+  });
+  const cursorTop = (): number | undefined => view.coordsAtPos(view.state.selection.main.head)?.top;
+  const before = view.hasFocus ? cursorTop() : undefined;
   view.dispatch({ effects: [setMarks.of(Decoration.set(decorations, true)), setValues.of(own)] });
+  // Values take rows of their own, but must not move the line in which the student types.
+  if (before !== undefined) view.scrollDOM.scrollTop += (cursorTop() ?? before) - before;
   return starts;
 }
 

@@ -8,6 +8,7 @@ import { isSourcePath } from '../../server/editor/source-path.ts';
 import { words } from '../messages/words.ts';
 import { isInFile, type Marks, position, tab } from '../pages/grade/marks.ts';
 import { onSaveKey } from '../save-key.ts';
+import { CallBar, type CallBarProps } from './call-bar.tsx';
 import { type EditorStage, loadEditorData } from './data.ts';
 import { createEditor, type Editor } from './editor.ts';
 import { VersionsDialog } from './versions-dialog.tsx';
@@ -18,6 +19,8 @@ import './editor.css';
 export interface PaneProps {
   stage: string;
   marks: Marks;
+  /** Undefined if the step shows no failing run. */
+  callBar: CallBarProps | undefined;
   /** The function that the open step names first. */
   firstFunction: string | undefined;
   /** A passed step has its own main button. */
@@ -124,6 +127,7 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
         onFocusOut={() => (showsKeys.value = false)}
       />
       {/* Notices are below the editor, so that they do not move its text. */}
+      {props.callBar && <CallBar {...props.callBar} stage={stage} />}
       <p id="editor-keys" class="quiet">
         <span class={showsKeys.value ? undefined : 'visually-hidden'}>{w.keys}</span>
       </p>

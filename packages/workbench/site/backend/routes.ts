@@ -107,3 +107,4 @@ routes.get('/story/:id', async (c) => {
   const story = question && (await (await grader()).repeatRun(question));
   return story ? c.json(story) : c.notFound();
 });
+routes.post('/calls', async (c) => c.json(await (await grader()).repeatCalls(await c.req.json(), c.req.raw.signal)));

@@ -33,6 +33,21 @@ export const editor = {
   missing: (name: string) =>
     `${name} does not exist. Restore a version or the stub under Files → Earlier versions, and save.`,
   locked: 'Until then, you cannot type in the editor.',
+  calls: {
+    ofReport: (call: string, hasOthers: boolean) =>
+      `These lines ran in ${call}.${hasOthers ? ' Dotted lines ran only in other calls.' : ''}`,
+    show: 'Show all values',
+    loading: 'Repeating the failure to record its values …',
+    changed: 'Your code has changed since this grade.',
+    gradeAndShow: 'Grade and show all values',
+    call: 'Call of your code',
+    previous: 'Previous call',
+    next: 'Next call',
+    numbered: (number: number, count: number, name: string) => `Call ${number} of ${count}: ${name}`,
+    ofEvent: (names: readonly string[]) =>
+      names.length > 0 ? `${names.length} calls: ${names.join(', ')}` : 'Your code did not run in this event',
+    more: (count: number) => `${count} more`,
+  },
   errors: {
     path: 'The page writes only source files in the folder of the stage, and follows no symbolic link.',
     'too-large': 'The limit is 1 MB per file.',

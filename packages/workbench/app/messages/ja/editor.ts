@@ -34,6 +34,23 @@ export const editor: TranslatedWords<'editor'> = {
   missing: (name) =>
     `${name} がありません。「ファイル操作 → 以前のバージョン」で以前の内容か最初のファイルに戻して、保存してください。`,
   locked: 'それまで、エディターには入力できません。',
+  calls: {
+    ofReport: (call, hasOthers) =>
+      `${call}で実行された行です。${hasOthers ? '点線の行は、ほかの呼び出しでのみ実行されました。' : ''}`,
+    show: 'すべての値を表示',
+    loading: '失敗を再現して、値を記録しています…',
+    changed: 'この採点の後で、コードが変更されています。',
+    gradeAndShow: '採点してすべての値を表示',
+    call: 'コードの呼び出し',
+    previous: '前の呼び出し',
+    next: '次の呼び出し',
+    numbered: (number, count, name) => `呼び出し ${number}/${count}：${name}`,
+    ofEvent: (names) =>
+      names.length > 0
+        ? `${names.length} 回の呼び出し：${names.join('、')}`
+        : 'このイベントでは、コードは実行されていません',
+    more: (count) => `残り ${count} 件`,
+  },
   errors: {
     path: '書き込めるのはステージのフォルダー内のソースファイルだけで、シンボリックリンクはたどりません。',
     'too-large': '上限は 1 ファイル 1 MB です。',

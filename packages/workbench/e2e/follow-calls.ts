@@ -1,0 +1,92 @@
+/** Follows a failure call by call. The workbench and the site share these checks. */
+import { readFileSync } from 'node:fs';
+import { checkpointFile, findStage } from '@weekend/workshop/stages';
+import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { type } from './site/student.ts';
+import { axeFinds } from './visit.ts';
+
+const checkpoint = (stage: string, step: number): string =>
+  readFileSync(checkpointFile(findStage(stage), step), 'utf8');
+
+const forgetsVote = checkpoint('election', 3).replace(
+  /onRequestVote\([^{]*\{\n/,
+  `$&    const note = \`<b>  \${from}\${'x'.repeat(150)}\`; // ${'A long line. '.repeat(20)}
+    for (let tries = 0; tries < 6; tries++) {
+      const twice = tries * 2;
+      if (note && twice > 8) state.votedFor = null;
+    }\n`,
+);
+
+async function gradeText(page: Page, url: string, step: string, text: string): Promise<void> {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(`${url}#/grade/${step}`);
+  await page.locator(`.cm-content[aria-label$="/${step.split('/')[0]}.ts"]`).waitFor();
+  await type(page, text);
+  await Promise.all([page.locator('.spinner').waitFor(), page.keyboard.press('ControlOrMeta+s')]);
+  await page.locator('.spinner').waitFor({ state: 'detached' });
+}
+
+const valuesOf = (page: Page, code: string) => page.locator(`.cm-line:has-text("${code}") + .line-values`);
+
+export async function checkCalls(page: Page, url: string): Promise<void> {
+  await gradeText(page, url, 'election/one-vote-a-term', forgetsVote);
+  const bar = page.locator('.call-bar');
+  const chosen = bar.locator('option:checked');
+  const note = valuesOf(page, 'const note');
+  await bar.getByText(/^These lines ran in the last call of onRequestVote at n1/).waitFor();
+  expect(await page.locator('.line-values').count()).toBeLessThanOrEqual(4);
+
+  await page.locator('.scene-place').getByRole('radio', { checked: true }).press('ArrowUp');
+  await note.filter({ hasText: 'n2xxx' }).waitFor();
+  expect(await note.innerText()).toContain('"<b>  n2x');
+  const passes = valuesOf(page, 'const twice');
+  await passes.getByText('3 more').click();
+  expect((await passes.innerText()).match(/twice = \d+/g)).toEqual([0, 2, 4, 6, 8, 10].map((n) => `twice = ${n}`));
+
+  await bar.getByRole('combobox').selectOption({ index: (await bar.locator('option').count()) - 1 });
+  await note.filter({ hasText: 'n3xxx' }).waitFor();
+  await page.locator('.lanes-deciding.lanes-selected').waitFor();
+  const count = await bar.locator('option').count();
+  for (let number = count; number > 0; number--) {
+    await chosen.filter({ hasText: `Call ${number} of ${count}:` }).waitFor({ state: 'attached' });
+    await bar.getByRole('button', { name: number > 1 ? 'Previous call' : 'Next call' }).click();
+  }
+  await bar.getByRole('combobox').selectOption({ index: count - 1 });
+  expect(await axeFinds({ page })).toEqual([]);
+
+  for (const width of [1280, 360]) {
+    await page.setViewportSize({ width, height: 720 });
+    if (width === 360) await page.getByRole('button', { name: 'Your code', exact: true }).click();
+    const box = await note.locator('p').boundingBox();
+    expect(box && box.x + box.width).toBeLessThanOrEqual(width);
+    expect(box?.height).toBeGreaterThan(30);
+  }
+
+  // The values belong to the graded text, so an edit needs a grade first.
+  await type(page, `// Moved\n${forgetsVote.replace('tries * 2', 'tries * 3')}`);
+  await bar.getByText('Your code has changed since this grade.').waitFor();
+  expect(await page.locator('.line-values').count()).toBe(0);
+  await bar.getByRole('button', { name: 'Grade and show all values' }).click();
+  await chosen.filter({ hasText: `Call ${count} of ${count}:` }).waitFor({ state: 'attached' });
+  await passes.filter({ hasText: 'twice = 15' }).waitFor();
+}
+
+export async function checkCallsWithoutEvents(page: Page, url: string): Promise<void> {
+  const correct = checkpoint('coordinates', 1);
+  const step = `coordinates/${findStage('coordinates').milestones[0]?.id}`;
+  const show = page.getByRole('button', { name: 'Show all values' });
+  await gradeText(page, url, step, correct.replace('a.height + b.height', 'a.height'));
+  // No marked line changes, so only the hash of the files shows this edit.
+  await page.locator('.cm-content').press('ControlOrMeta+End');
+  await page.keyboard.insertText('\nexport const later = 1;');
+  await Promise.all([page.locator('.spinner').waitFor(), show.click()]);
+  await page.locator('.call-bar select', { hasText: 'distance' }).waitFor();
+  await valuesOf(page, 'a.height').first().waitFor();
+
+  const failsOnce = correct.replace('a.height + b.height', '$& + (calls++ === 0 ? 1 : 0)');
+  await gradeText(page, url, step, `let calls = 0;\n${failsOnce}`);
+  await show.click();
+  await page.getByText('This failure could not be repeated').waitFor();
+  expect(await page.locator('.line-values').count()).toBe(0);
+}
