@@ -43,6 +43,7 @@ function penaltyOf({ scope, observations }: StatementRun): number {
   // The last test of a loop is nearly always false.
   if (roles.includes('loop-condition')) return toolPenalty + 20;
   if (roles.includes('operand')) return toolPenalty;
+  if (roles.includes('result')) return toolPenalty + 8;
   return toolPenalty + (observations.some(isResult) ? 12 : 18);
 }
 

@@ -5,7 +5,7 @@ import { Probes } from './probes.ts';
 import * as syntax from './syntax.ts';
 
 const changesList = /^(push|unshift|splice|sort|reverse|shift|pop|add|set|delete|fill)$/;
-const readsList = /^(filter|includes|indexOf|has|reduce|slice|find\w*|some|every|map|at|toSorted)$/;
+const readsList = /^(filter|includes|indexOf|has|reduce\w*|slice|find\w*|some|every|map|at|toSorted)$/;
 
 export function placeProbes(program: AnyNode, source: string): Probes {
   const paths = new Map<AnyNode, AnyNode[]>();

@@ -31,7 +31,7 @@ export const isChange = (node: AnyNode): node is AssignmentExpression | UpdateEx
 
 /** Returns whether a call runs its callback once per item of a list. */
 export const visitsItems = (node: AnyNode): boolean =>
-  /^(forEach|map|flatMap|filter|find\w*|some|every|reduce)$/.test(methodOf(node));
+  /^(forEach|map|flatMap|filter|find\w*|some|every|reduce\w*|from)$/.test(methodOf(node));
 
 export function isLiteral(node: AnyNode): boolean {
   if (node.type === 'UnaryExpression') return isLiteral(node.argument);

@@ -1,0 +1,26 @@
+/** Tests the values of each call in the editor of the local workbench. */
+// @module-tag release
+
+import { afterAll, beforeAll, describe, test } from 'vitest';
+import { checkCalls, checkCallsWithoutEvents } from './follow-calls.ts';
+import { startVisit, type Visit } from './visit.ts';
+import { openWhole, type Whole } from './whole-repository.ts';
+
+describe('the values of calls', { timeout: 300_000, tags: ['browser'] }, () => {
+  let whole: Whole;
+  let walk: Visit;
+  beforeAll(async () => {
+    whole = await openWhole();
+    walk = await startVisit(`${whole.link}#/grade/election`);
+  }, 300_000);
+  afterAll(async () => {
+    await walk?.browser.close();
+    await whole?.stop();
+  });
+
+  test('appear when the student selects an event, and wrap below their lines', () =>
+    checkCalls(walk.page, `${walk.origin}/`));
+
+  test('appear in a stage without events, but only if the failure repeats', () =>
+    checkCallsWithoutEvents(walk.page, `${walk.origin}/`));
+});
