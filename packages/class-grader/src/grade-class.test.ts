@@ -8,6 +8,7 @@ import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { expect, test, vi } from 'vitest';
 import { handInElection } from '../testing/class-command.ts';
 import { gradeWithPoints } from '../testing/grades.ts';
+import { forFiles } from '../testing/small-class.ts';
 import { readClassFolder } from './collect/students.ts';
 import { collectClass } from './collect/submission.ts';
 import { type ClassOrder, gradeClass } from './grade-class.ts';
@@ -121,9 +122,13 @@ test('a rule of the course applies to exactly one student', async () => {
     'Jo Lee_2_assignsubmission_file': referenceText,
   });
   const reportFor = async (student: string) => {
-    const file = submission(`stages: 3\noverrides: { student: ${student}, mark: 7, reason: ill }`, 'course.yaml');
+    const file = submission(
+      `stages: 3\noverrides: { student: ${student}, mark: 7, reason: ill, ${forFiles({ 'election.ts': referenceText })} }`,
+      'course.yaml',
+    );
     const course = (await loadCourse(file)) as Course;
-    return createMarker(students, course).addMarks(await grade(), course);
+    const marker = createMarker(students, course);
+    return { ...marker.addMarks(await grade(), course), warnings: marker.findings.map(({ text }) => text) };
   };
   expect((await reportFor('2')).students.map(({ mark }) => mark?.value)).toEqual([0, 7]);
   expect((await reportFor('Kim')).warnings).toEqual([expect.stringContaining('line 2')]);

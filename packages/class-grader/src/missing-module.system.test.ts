@@ -4,9 +4,10 @@ import type { Entry } from '@weekend/workshop/hand-in/entry';
 import { expect, test } from 'vitest';
 import { gradedClass } from '../testing/class-command.ts';
 import { firstHandlerOnly } from '../testing/class-of.ts';
-import { createSmallClass } from '../testing/small-class.ts';
+import { createSmallClass, forFiles } from '../testing/small-class.ts';
 import { listSubmittedFiles } from './missing-module.ts';
-import { listActions } from './overview/actions.ts';
+import { findActions } from './overview/findings.ts';
+import type { ClassReport } from './report/document.ts';
 
 test('a missing module leaves the mark open until an override settles it, and a file that cannot run keeps its 0', async () => {
   const { write, result } = createSmallClass();
@@ -21,14 +22,16 @@ test('a missing module leaves the mark open until an override settles it, and a 
   for (const [name, line] of Object.entries(imports))
     write(`class/${name}/election.ts`, `${line}\n${firstHandlerOnly}`);
   for (const name of ['flattened', 'indirect', 'typo']) write(`class/${name}/logs.ts`, "export * from './terms.ts';");
+  const settled = forFiles({ 'election.ts': `${imports.settled}\n${firstHandlerOnly}` });
   const course = write(
     'course.yaml',
-    'stages: 3\noverrides: [{ student: settled, stage: 3, points: 10, reason: exam }]',
+    `stages: 3\noverrides: [{ student: settled, stage: 3, points: 10, reason: exam, ${settled} }]`,
   );
 
   const { stdout, points } = await gradedClass(result('../class'), '--no-docker', '--course', course);
   expect(points()).toMatchObject({ absent: 0, flattened: 0, indirect: 0, types: 10, typo: 0 });
-  expect(listActions(JSON.parse(stdout)).map(({ kind, name, why }) => `${kind} ${name}: ${why}`)).toEqual([
+  const { students }: ClassReport = JSON.parse(stdout);
+  expect(students.flatMap(findActions).map(({ kind, name, text }) => `${kind} ${name}: ${text}`)).toEqual([
     expect.stringMatching(/^blank absent: .*"\.\/lib\/logs.ts".*contains election.ts\. Decide with an override/),
     expect.stringMatching(
       /^blank flattened: .*"\.\/lib\/logs.ts".*contains election.ts, logs.ts\. Decide with an override/,

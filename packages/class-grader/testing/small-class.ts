@@ -1,4 +1,5 @@
 /** Creates a class of a few files in a temporary folder, for tests that grade it without a sandbox. */
+import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
@@ -66,6 +67,16 @@ export function createSmallClass(stage?: string[]): SmallClass {
     },
   };
 }
+
+/** Returns `for` with the fingerprint of these code files. It repeats the calculation, because teachers' courses store its results. */
+export function forFiles(files: Record<string, string>): string {
+  const hash = (text: string): string => createHash('sha256').update(text).digest('hex');
+  const parts = Object.entries(files).map(([name, text]) => `${name}\0${Buffer.byteLength(text)}\0${hash(text)}`);
+  return `for: ${hash(parts.sort().join('\0')).slice(0, 6)}`;
+}
+
+/** Returns `for` with the fingerprint of an `election.ts` from `solution`. */
+export const forSolution = (passes: number): string => forFiles({ 'election.ts': solution(passes) });
 
 /** Returns a file that passes the first milestones of a stage. Each of the first two of `election` has 10 points. */
 export const solution = (passes: number, name = 'election'): string => `export const ${name} = { passes: ${passes} };`;

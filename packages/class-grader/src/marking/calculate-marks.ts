@@ -1,8 +1,8 @@
 /** Calculates the marks of a class from its files, the course and the roster. Uses no setting or report of an earlier run. */
 import { t } from '@weekend/messages/t';
 import { CommandRefused } from '@weekend/system/errors';
-import type { Course } from '@weekend/workshop/marks/course';
-import { markingRules } from '@weekend/workshop/marks/select-stages';
+import { milestonesName } from '@weekend/workshop/marks/compare-rules';
+import { defaultCourse } from '@weekend/workshop/marks/counted';
 import { stages as allStages, type Stage } from '@weekend/workshop/stages';
 import { collectClass, type Submission } from '../collect/submission.ts';
 import { type ClassOrder, gradeClass } from '../grade-class.ts';
@@ -19,8 +19,6 @@ export interface CollectedClass {
   submissions: readonly Submission[];
   /** The stages to grade. */
   stages: readonly Stage[];
-  /** The rules for the marks. Missing if neither a course nor `--stage` says what counts. */
-  course: Course | undefined;
 }
 
 /** Copies the submissions. Throws a `CommandRefused` if they are not those of single students. */
@@ -29,14 +27,12 @@ export async function collectWork(inputs: Inputs, signal: AbortSignal): Promise<
   const isStated = stages.length > 0;
   const submissions = await collectClass(marker.students, isStated ? stages : allStages, out, signal);
   refuseGroups(inputs, submissions);
-  return isStated
-    ? { submissions, stages, course: markingRules(inputs) }
-    : { submissions, stages: findSubmittedStages(submissions), course: undefined };
+  return { submissions, stages: isStated ? stages : findSubmittedStages(submissions) };
 }
 
 export async function calculateMarks(
-  { marker, out, settings, release, newRelease }: Inputs,
-  { submissions, stages, course }: CollectedClass,
+  { marker, marking, rules, out, settings, release, newRelease }: Inputs,
+  { submissions, stages }: CollectedClass,
   order: GradingOrder,
 ): Promise<ClassReport> {
   const graded = await gradeClass({
@@ -47,23 +43,23 @@ export async function calculateMarks(
     seed: settings.seed,
     release,
     isNewRelease: newRelease.length > 0,
-    isMainPathOnly: course?.isMainPathOnly ?? true,
+    isMainPathOnly: rules?.isMainPathOnly ?? true,
   });
-  return marker.addMarks(graded, course);
+  return { ...marker.addMarks(graded, marking), milestones: milestonesName(rules ?? defaultCourse()) };
 }
 
-/** Reduces a report to what counts. Without a course, a student passes with the main paths of their own stages. */
+/** Reduces a report to what counts. Without a course or `--stage`, a student passes with the main paths of their own stages. */
 export function countClass(
-  { marker }: Inputs,
-  { submissions, stages, course }: CollectedClass,
+  { marker, marking, rules, stages: named }: Inputs,
+  { submissions, stages }: CollectedClass,
   report: ClassReport,
 ): ClassReport {
   const started = new Map(submissions.map((each) => [each.student, each.started ?? []]));
-  return countReport(report, course?.isMainPathOnly ?? true, (row: StudentRow): Counting => {
+  return countReport(report, rules?.isMainPathOnly ?? true, (row: StudentRow): Counting => {
     const own = started.get(row.student) ?? [];
-    const counting = course
-      ? marker.countStages(row, course)
-      : { required: own.map(({ name }) => name), chosen: [], overridden: new Map() };
+    const counting = marking
+      ? marker.countStages(row, marking)
+      : { required: (named.length > 0 ? named : own).map(({ name }) => name), chosen: [], overridden: new Map() };
     return { ...counting, leftOut: own.filter((stage) => !stages.includes(stage)) };
   });
 }

@@ -2,12 +2,8 @@
 import { expect, test } from 'vitest';
 import { describeDifferences } from './calculation.ts';
 
-test.each([
-  ['2026-12-01 23:59 (UTC)', 0],
-  ['2026年12月2日(水) 8:59 (Asia/Tokyo)', 0],
-  ['2026-12-01 (Asia/Tokyo)', 1],
-  ['2026-12-01 23:58 (UTC)', 1],
-  ['', 1],
-])('the deadline %j makes %i differences to the stored one', (deadline, count) => {
-  expect(describeDifferences({ deadline: '2026-12-01 (UTC)' }, { deadline })).toHaveLength(count);
+test('the deadline that release 0.24.0 has stored makes no difference, but the late rule does', () => {
+  const stored = { deadline: '2026-12-01 (UTC)', late: '10 % / 50 %' };
+  expect(describeDifferences(stored, { late: '10 % / 50 %' })).toEqual([]);
+  expect(describeDifferences(stored, { late: '' })).toEqual([expect.stringContaining('late is "–"')]);
 });

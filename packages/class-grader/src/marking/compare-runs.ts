@@ -2,14 +2,15 @@
 
 import { defaultRandomOptions } from '@weekend/grading';
 import { t } from '@weekend/messages/t';
+import { CommandRefused } from '@weekend/system/errors';
 import { findMentorFile } from '@weekend/workshop/marks/course';
-import type { ClassReport, StudentRow } from '../report/document.ts';
+import type { ClassReport, Finding, StudentRow } from '../report/document.ts';
 import { finalGrade, nameOf } from '../report/notes.ts';
 import { assignmentTitle } from '../roster/columns.ts';
 import { type Calculation, calculationOf, describeDifferences } from './calculation.ts';
 import { findEarlierRows } from './earlier-rows.ts';
 import type { Plan } from './plan.ts';
-import type { Settings } from './settings.ts';
+import { readLastRows, type Settings } from './settings.ts';
 
 /** Returns the name of the assignment that gets the grades, if it is clear. */
 export const columnOf = (roster: Plan['roster']): string | undefined =>
@@ -26,21 +27,35 @@ export function recordCalculation({ settings, earlier, roster }: Plan, calculati
   };
 }
 
-/** Returns the reasons why the teacher must confirm this run before it writes a gradebook. */
-export function describeUnconfirmed(plan: Plan, calculation: Calculation | undefined): string[] {
-  const { earlier, course, roster, options } = plan;
-  if (calculation && options.newCalculation) return [];
-  if (course?.isEmpty && !earlier.calculation) return [t('class-empty-course', { file: course.file })];
+/** Throws a `CommandRefused` if the run would replace the marks in the results folder by no marks, or by unconfirmed ones. */
+export function protectMarks(plan: Plan): void {
+  const { earlier, marking, options, out } = plan;
+  if (marking && options.newCalculation) return;
 
-  const differences = calculation ? describeDifferences(findEarlierCalculation(plan), calculation).join('; ') : '';
+  const differences = marking
+    ? describeDifferences(findEarlierCalculation(plan), calculationOf(marking)).join('; ')
+    : '';
   const reasons = [
+    ...(marking ? describeEmptyCourse(plan) : [describeNoMarks(plan)]),
     ...(differences ? [t('class-other-calculation', { differences })] : []),
     ...(hasOtherFlags(plan) ? [t('class-other-flags', { flags: formatFlags(earlier) })] : []),
   ];
-  if (reasons.length === 0) return [];
-  const why = [...reasons, ...(calculation ? [t('class-confirm-calculation')] : [])].join(' ');
-  return [roster && calculation ? t('course-no-gradebook', { why }) : why];
+  const hasGrades = Boolean(earlier.calculation) || Object.keys(earlier.ownGrades ?? {}).length > 0;
+  const hasMarks = hasGrades || readLastRows(out).some(({ points }) => points);
+  if (!hasMarks || reasons.length === 0) return;
+
+  const remedy = t(marking ? 'class-confirm-calculation' : 'class-look-elsewhere');
+  throw new CommandRefused(t('class-has-marks', { out, why: [...reasons, remedy].join(' ') }));
 }
+
+export const describeNoMarks = ({ rules }: Plan): string =>
+  rules ? t('class-partial-no-marks', { file: rules.file }) : t('class-no-marks');
+
+/** An empty file may be a mistake, so its defaults need a confirmation. */
+export const describeEmptyCourse = ({ course, earlier, options }: Plan): string[] =>
+  course?.isEmpty && !earlier.calculation && !options.newCalculation
+    ? [t('class-empty-course', { file: course.file })]
+    : [];
 
 /** Results of earlier releases can have grades without their calculation. Unless they say otherwise, they counted all milestones. */
 function findEarlierCalculation({ earlier, rules, roster }: Plan): Calculation {
@@ -64,8 +79,8 @@ function formatFlags({ course, calculation, seed = defaultRandomOptions.seed }: 
   return [...rules, `--seed ${seed}`].join(' ');
 }
 
-/** Returns one line for each student whose mark differs from that of the last run. A run without marks has nothing to compare. */
-export function describeNewMarks(last: readonly StudentRow[], { students }: ClassReport): string[] {
+/** Returns one finding for each student whose mark differs from that of the last run. A run without marks has nothing to compare. */
+export function describeNewMarks(last: readonly StudentRow[], { students }: ClassReport): Finding[] {
   if (![last, students].every((rows) => rows.some(({ points }) => points))) return [];
 
   const rows = new Map([...findEarlierRows(students, last)].map(([row, earlier]) => [earlier, row]));
@@ -75,19 +90,19 @@ export function describeNewMarks(last: readonly StudentRow[], { students }: Clas
       const grade = each && finalGrade(each);
       return grade ? t('class-of', grade) : t('class-no-grade');
     });
-    return before === after ? [] : [t('class-mark-changed', { name: nameOf(row ?? earlier), before, after })];
+    const text = t('class-mark-changed', { before, after });
+    return before === after ? [] : [{ kind: 'change', student: row?.student, name: nameOf(row ?? earlier), text }];
   });
 }
 
 const maxFirstGrades = 5;
 
 /** Replaces the lines about many first grades by their count, because they would hide the other changes. A first run omits them. */
-export function summarizeFirstGrades(
-  changes: readonly string[],
-  lastRows: readonly StudentRow[],
-  first: readonly string[] = [],
-): readonly string[] {
-  const others = changes.filter((line) => !first.includes(line));
-  if (lastRows.length === 0) return others;
-  return first.length > maxFirstGrades ? [t('roster-many-new', { count: first.length }), ...others] : changes;
+export function summarizeFirstGrades(findings: readonly Finding[], isFirstRun: boolean): readonly Finding[] {
+  const others = findings.filter(({ kind }) => kind !== 'first-grade');
+  const count = findings.length - others.length;
+  if (isFirstRun) return others;
+  return count > maxFirstGrades
+    ? [{ kind: 'first-grade', text: t('roster-many-new', { count }) }, ...others]
+    : findings;
 }

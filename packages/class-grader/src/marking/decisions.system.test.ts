@@ -4,12 +4,11 @@ import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { findStage } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { parse } from 'csv-parse/sync';
 import { stringify } from 'csv-stringify/sync';
 import { expect, test } from 'vitest';
 import { zip } from '../../testing/archives.ts';
-import { createSmallClass, solution } from '../../testing/small-class.ts';
-import { listActions } from '../overview/actions.ts';
+import { createSmallClass, forSolution, solution } from '../../testing/small-class.ts';
+import { listActions } from '../overview/findings.ts';
 import type { CountedReport } from '../report/document.ts';
 import { studentPage } from '../report/student-page.ts';
 
@@ -24,8 +23,8 @@ const download = (passes: number): Buffer =>
   zip([{ name: 'Ada_7_assignsubmission_file/election.ts', data: solution(passes) }]);
 
 /** Returns the suggested lines as the teacher completes them. */
-const complete = ({ overrides }: CountedReport, value: number): string =>
-  `${overrides?.lines.join('\n').replaceAll('NUMBER', String(value))}\n`;
+const complete = ({ offers }: CountedReport, value: number): string =>
+  `${offers?.[0]?.lines.join('\n').replaceAll('TIME', '2026-12-02 10:00').replaceAll('NUMBER', String(value))}\n`;
 
 test('files that differ at an equal time are a question, which only their override ends', async () => {
   const { write, run } = createSmallClass();
@@ -36,15 +35,17 @@ test('files that differ at an equal time are a question, which only their overri
   write('class/a.zip', download(1));
   const { counted, grade } = await run();
   expect(grade).toBe('');
-  expect(counted.students[0]?.questions).toEqual([expect.stringMatching(/^(?!.*days-late).*files differ.*override/)]);
-  expect(counted.overrides?.file).toBe(course);
+  expect(counted.students[0]?.questions).toEqual([expect.stringMatching(/files differ.*Download.*"submitted"/)]);
+  expect(counted.offers?.[0]?.advice).toContain(course);
 
-  write('course.yaml', `stages: 3\n${perDay}overrides: { student: Ada, days-late: 0, reason: checked }`);
-  expect((await run()).grade).toBe('');
+  for (const rule of ['stage: 3, points: 35', 'mark: 35']) {
+    write('course.yaml', `stages: 3\n${perDay}overrides: { student: Ada, ${rule}, reason: oral, ${forSolution(1)} }`);
+    expect((await run()).grade).toBe('');
+  }
 
   write('course.yaml', `stages: 3\n${perDay}${complete(counted, 35)}`);
   const decided = await run();
-  expect([decided.grade, listActions(decided.counted), decided.counted.overrides]).toEqual(['35', [], undefined]);
+  expect([decided.grade, listActions(decided.counted), decided.counted.offers]).toEqual(['9', [], []]);
 });
 
 test('an edit of an unpacked download is a question, because the next download would undo it', async () => {
@@ -72,7 +73,7 @@ test('without a course, the suggested lines keep the stages and the scale', asyn
   write('class/ada/election.test.ts', '');
   write('class/ada/log-replication.ts', solution(0, 'logReplication'));
   const { counted, grade } = await run({ stage: ['3', '4'], roster: write('roster.csv', list()) });
-  expect([grade, counted.overrides?.file]).toEqual(['', resolve('course.yaml')]);
+  expect([grade, counted.offers?.[0]?.advice]).toEqual(['', expect.stringContaining(resolve('course.yaml'))]);
   expect(counted.students[0]?.questions).toEqual([expect.stringContaining('election.test.ts, but not election.ts')]);
 
   expect((await run({ course: write('course.yaml', complete(counted, 80)) })).grade).toBe('80');
@@ -99,77 +100,58 @@ test.for([
   const course = write(name, 'stages: 3\n');
   for (const args of [['init'], ['add', name]]) execFileSync('git', args, { cwd: result('..'), stdio: 'ignore' });
   const { counted } = await run({ course, roster: write('roster.csv', list()) });
-  expect(counted.overrides?.file).toBe(result(`../${expected}`));
+  expect(counted.offers?.[0]?.advice).toContain(result(`../${expected}`));
 
   appendFileSync(result(`../${expected}`), complete(counted, 60));
   expect((await run()).grade).toBe('60');
 });
 
-test.for(['mark: 50', 'stage: 3, points: 50', 'days-late: 0'])(
-  'the override %s belongs to the files of the first run that applies it',
-  async (rule) => {
-    const { write, run } = createSmallClass();
-    const grade = rule.includes('50') ? '50' : '10';
-    const rules = `stages: 3\noverrides:\n  - { student: ada, ${rule}, reason: oral }\n`;
-    write('class/ada/election.ts', solution(1));
-    const course = write('course.yaml', rules);
-    expect((await run({ course, roster: write('roster.csv', list()) })).grade).toBe(grade);
-    write('class/ada/report.pdf', 'no code');
-    write('class/ada/gossip.ts', workspacePaths.originalStub(findStage('gossip')));
-    expect((await run({ regrade: true })).grade).toBe(grade);
-
-    write('class/ada/election.ts', solution(2));
-    await run();
-    const { counted, grade: withheld } = await run({ regrade: true, newCalculation: true });
+test.for([
+  ['mark: 50', '50', 'the mark is now 20 of 100'],
+  ['stage: election, points: 50', '50', 'the files now earn 20 of 100 points'],
+  ['submitted: "2026-12-03 10:00"', '16', 'the mark is now 20 of 100'],
+  ['stage: election, file: "election.ts"', '20', 'the mark is now 20 of 100'],
+])('the override %s applies only to the files that `for` names', async ([rule = '', grade, earned = '']) => {
+  const { write, run } = createSmallClass();
+  const line = (ending: string): string => `  - { student: ada, ${rule}, reason: "oral, \\"short\\""${ending} }`;
+  const offered = line(`, ${forSolution(2)}`);
+  write('class/ada/election.ts', solution(2));
+  const roster = write('roster.csv', list());
+  for (const ending of ['', `, ${forSolution(1)}`, ', for: none']) {
+    const course = write('course.yaml', `stages: 3\n${perDay}overrides:\n${offered}\n${line(ending)}\n`);
+    const { counted, grade: withheld } = await run({ course, roster, regrade: true, newCalculation: true });
     expect([withheld, listActions(counted)]).toMatchObject([
       '',
-      [{ kind: 'blank', why: expect.stringContaining('line 3') }],
+      [{ kind: 'blank', text: expect.stringContaining('line 7') }],
     ]);
-    expect(counted.overrides?.lines).toEqual([
-      expect.stringContaining(rule.replace('3', 'election').replace(/\d+$/, 'NUMBER')),
-    ]);
+    expect(counted.offers?.[0]?.lines[0]?.split(' # ')).toEqual([offered, expect.stringContaining(earned)]);
+    appendFileSync(course, complete(counted, 0));
+    expect((await run()).grade).toBe(grade);
+  }
 
-    appendFileSync(course, complete(counted, 20));
-    for (const later of [await run(), await run()])
-      expect([later.grade, later.report.students[0]?.mark?.overrides?.length]).toEqual(['20', 1]);
-  },
-);
+  write('class/ada/report.pdf', 'no code');
+  write('class/ada/gossip.ts', workspacePaths.originalStub(findStage('gossip')));
+  expect((await run()).grade).toBe(grade);
+});
 
-test.for([
-  { before: 1, after: 1, isCourseOmitted: false, grade: '50' },
-  { before: 1, after: 1, isCourseOmitted: true, grade: '50' },
-  { before: 1, after: 2, isCourseOmitted: false, grade: '' },
-  { before: 1, after: 2, isCourseOmitted: true, grade: '' },
-  { before: undefined, after: 2, isCourseOmitted: false, grade: '' },
-])(
-  'an override of 0.23.0 belongs to the files that it graded: %j',
-  async ({ before, after, isCourseOmitted, grade }) => {
-    const { write, run, result } = createSmallClass();
-    write('class/ben/election.ts', solution(1));
-    if (before) write('class/ada/election.ts', solution(before));
-    const course = write(
-      'course.yaml',
-      'stages: 3\noverrides:\n  - { student: ada, stage: 3, points: 50, reason: oral }\n',
-    );
-    const { report } = await run({ course, roster: write('roster.csv', list()) });
-    // That release had neither fingerprints nor bindings.
-    const students = report.students.map(({ fingerprint: _, ...row }) => row);
-    write('class-graded/class.json', JSON.stringify({ ...report, students }));
-    const { overrideBindings: _, ...settings } = JSON.parse(readFileSync(result('settings.json'), 'utf8'));
-    write('class-graded/settings.json', JSON.stringify(settings));
-
-    write('class/ada/election.ts', solution(after));
-    if (isCourseOmitted) await run({ course: undefined });
-    for (const later of [await run({ course }), await run()]) expect(later.grade).toBe(grade);
-    appendFileSync(course, '  - { student: ada, stage: 3, points: 60, reason: appeal }');
-    expect((await run()).grade).toBe('60');
-  },
-);
+test('without a roster, the offered line of a student without a submission gives that student the mark', async () => {
+  const { write, run } = createSmallClass();
+  write('class/ben/election.ts', solution(1));
+  const course = write('course.yaml', 'stages: 3\noverrides:\n  - { student: Kim, mark: 30, reason: oral }\n');
+  appendFileSync(course, complete((await run({ course })).counted, 0));
+  expect((await run()).report.students.map(({ mark, fingerprint }) => [mark?.value, fingerprint])).toEqual([
+    [10, forSolution(1).slice(-6)],
+    [30, 'none'],
+  ]);
+});
 
 test('points for a student without a submission do not hide later work', async () => {
   const { write, run } = createSmallClass();
   write('class/ben/election.ts', solution(1));
-  const course = write('course.yaml', 'stages: 3\noverrides: { student: ada, stage: 3, points: 30, reason: oral }');
+  const course = write(
+    'course.yaml',
+    'stages: 3\noverrides: { student: ada, stage: 3, points: 30, reason: oral, for: none }',
+  );
   expect((await run({ course, roster: write('roster.csv', list()) })).grade).toBe('30');
   write('class/ada/election.ts', solution(99));
   expect((await run()).grade).toBe('');
@@ -194,7 +176,7 @@ test('an override chooses the version that is graded, and after points by hand n
   write('class/ada/election_v2.ts', solution(2));
   write('class/ada/election_final.ts', solution(1));
   const { counted } = await run({ course: write('course.yaml', 'stages: 3\n'), roster: write('roster.csv', list()) });
-  expect(counted.overrides?.lines[1]).toMatch(
+  expect(counted.offers?.[0]?.lines[1]).toMatch(
     /file: "FILE".* for: [\da-f]{6} } # Ada \| election_v2.ts \| election_final.ts$/,
   );
   const decide = async (from: string, to: string): Promise<[string | undefined, string]> => {
@@ -209,28 +191,13 @@ test('an override chooses the version that is graded, and after points by hand n
   expect(await decide('file: "FILE"', 'points: 15')).toEqual(['15', expect.not.stringMatching(/not graded/i)]);
 });
 
-test.for(["Ada's oral exam", 'x < 3 & y > "2"', 'typed &lt;\ntwice'])(
-  'with the reason %j, Moodle gets a row only if its grade or its calculation changes',
-  async (reason) => {
-    const { write, run, result } = createSmallClass();
-    const course = (text: string): string =>
-      write('course.yaml', JSON.stringify({ stages: 3, overrides: { student: 'Ada', mark: 50, reason: text } }));
-    const comments = (): (string | undefined)[] =>
-      parse(readFileSync(result('gradebook.csv')), { from: 2 }).map((row) => row.at(-1));
-    write('class/a.zip', download(1));
-    await run({ course: course(reason), roster: write('roster.csv', worksheet()) });
-    // Like Moodle's export, this leaves the entity of an apostrophe as it is.
-    const entities: Record<string, string> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&amp;': '&', '\n': '   ' };
-    const exported = comments()[0]?.replaceAll(/&\w+;|\n/g, (each) => entities[each] ?? each);
-
-    for (const comment of [exported, exported?.replaceAll('&#39;', "'")]) {
-      write('roster.csv', worksheet('50.00', `${comment}   Read my notes.`));
-      expect([(await run()).text, comments()]).toEqual([expect.not.stringContaining('comment'), []]);
-    }
-    await run({ course: course('appeal') });
-    expect(comments()).toEqual([expect.stringMatching(/^\[[^[]*\(appeal\)\.\] +Read my notes\.$/)]);
-  },
-);
+test('Moodle gets no comments, and a row only if its grade changes', async () => {
+  const { write, run, result } = createSmallClass(['3']);
+  write('class/a.zip', download(1));
+  await run({ roster: write('roster.csv', worksheet('', 'Read my notes.')) });
+  expect(readFileSync(result('gradebook.csv'), 'utf8')).toMatch(/\(submission\)\r\nParticipant 7,Ada,10,100,[^,]*$/);
+  expect((await run({ roster: write('roster.csv', worksheet('10.00', 'Read my notes.')) })).grades).toEqual([]);
+});
 
 test('Moodle gets a tiny grade in place of 0, which a later run recognizes', async () => {
   const { write, run, result } = createSmallClass(['3']);
@@ -251,7 +218,10 @@ test.for([
   async ([first, cell, second, grade]) => {
     const { write, run } = createSmallClass();
     const course = (points: unknown): string =>
-      write('course.yaml', `stages: 3\noverrides: { student: ada, stage: 3, points: ${points}, reason: oral }`);
+      write(
+        'course.yaml',
+        `stages: 3\noverrides: { student: ada, stage: 3, points: ${points}, reason: oral, ${forSolution(1)} }`,
+      );
     write('class/ada/election.ts', solution(1));
     await run({ course: course(first), roster: write('roster.csv', list()) });
     write('roster.csv', list(String(cell)));
@@ -261,24 +231,6 @@ test.for([
     expect((await run({ replaceGrade: ['ada'] })).grade).toBe(String(second));
   },
 );
-
-test('Moodle’s feedback of 0.22.0 is replaced, and the teacher’s sentences stay', async () => {
-  const { write, run, result } = createSmallClass(['3']);
-  write('class/a.zip', download(1));
-  const { report } = await run({ roster: write('roster.csv', worksheet()) });
-  // That release had other words, no brackets, and no such list in its settings.
-  const students = report.students.map((row) => ({ ...row, mark: { ...row.mark, steps: ['Old words.', 'Sum: 10.'] } }));
-  write('class-graded/class.json', JSON.stringify({ ...report, students }));
-  const { unmarkedFeedback: _, ...settings } = JSON.parse(readFileSync(result('settings.json'), 'utf8'));
-  write('class-graded/settings.json', JSON.stringify(settings));
-  write('roster.csv', worksheet('10', 'Good. Raft Weekend: Old words. Sum: 10. See me.'));
-
-  // The teacher uploads nothing between these runs.
-  await run();
-  await run();
-  const [, row] = parse(readFileSync(result('gradebook.csv')), { bom: true });
-  expect(row?.at(-1)).toMatch(/^Good\. \[Raft Weekend: [^\]]*10 of 100[^\]]*\] See me\.$/);
-});
 
 test('a class’s ZIP file is refused only if a student’s name is in a code page', async () => {
   const { write, run } = createSmallClass(['3']);

@@ -3,22 +3,21 @@ import { t } from '@weekend/messages/t';
 import { milestonesName } from '@weekend/workshop/marks/compare-rules';
 import type { Course } from '@weekend/workshop/marks/course';
 import type { ClassReport } from '../report/document.ts';
-import { nameOf } from '../report/notes.ts';
 import type { CollectedClass } from './calculate-marks.ts';
-import { columnOf } from './compare-runs.ts';
+import { columnOf, describeEmptyCourse } from './compare-runs.ts';
 import type { Plan } from './plan.ts';
 
 export function describeSettings(
-  { options, settings, roster, rules }: Plan,
-  { stages, course }: CollectedClass,
+  { options, settings, roster, rules, marking, stages: named }: Plan,
+  { stages }: CollectedClass,
 ): string[] {
   return [
     t('class-uses-rules', { value: rules?.files.join(', ') ?? t('class-uses-none') }),
     t('class-uses-stages', {
       value: stages.map(({ name }) => name).join(', '),
-      origin: course ? '' : t('class-from-submitted'),
+      origin: named.length > 0 ? '' : t('class-from-submitted'),
     }),
-    ...(course ? [t('class-uses-milestones', { value: milestonesName(course) })] : []),
+    ...(marking ? [t('class-uses-milestones', { value: milestonesName(marking) })] : []),
     t('class-uses-roster', {
       value: settings.roster ?? t('class-uses-none'),
       origin: roster && options.roster === undefined ? t('class-from-earlier') : '',
@@ -38,33 +37,23 @@ export function describeWeights({ stages, best }: Course): string {
   return t('class-weights', { weights: parts.join('; ') });
 }
 
-/** Returns why the roster gives no gradebook. A remembered roster would undo the teacher's later changes in the learning system. */
-export const describeUnfitRoster = ({ roster, options }: Plan): string[] => [
-  ...(roster && options.roster === undefined ? [t('class-roster-not-named')] : []),
-  ...(roster?.rivals?.length ? [t('class-column-unclear', { names: roster.rivals.join(', ') })] : []),
-];
-
-/** Returns the mistakes in the course's files that can make any mark wrong. */
-export function describeCourseMistakes({ rules, roster, marker }: Plan): readonly string[] {
-  const { differences = [] } = rules ?? {};
-  return roster
-    ? [...differences, ...marker.unknownNames].map((why) => t('course-no-gradebook', { why }))
-    : differences;
+/** Returns why a run with marks can write no gradebook. */
+export function listObstacles(plan: Plan): readonly string[] {
+  const { rules, roster, marker, options } = plan;
+  const ofCourse = [...(rules?.differences ?? []), ...describeEmptyCourse(plan)];
+  if (!roster) return ofCourse;
+  return [
+    ...ofCourse,
+    ...marker.unknownNames,
+    // A remembered roster would undo the teacher's later changes in the learning system.
+    ...(options.roster === undefined ? [t('class-roster-not-named')] : []),
+    ...(roster.rivals?.length ? [t('class-column-unclear', { names: roster.rivals.join(', ') })] : []),
+  ];
 }
 
-/** Names the students who lose points by the course's deadline, although Moodle does not call them late. Its due date may have moved. */
-export function describeDeadlineConflict({ course, marker }: Plan, { students }: ClassReport): string | undefined {
-  if (!course?.deadline || !course.late?.perDay || !course.late.atMost) return undefined;
-
-  const affected = students.filter(({ student, mark }) => {
-    const isDecided = mark?.overrides?.some((target) => target === 'days-late' || target === 'mark');
-    return mark?.daysLate && !isDecided && marker.people.get(student)?.isLate === false;
-  });
-  const names = affected.map(nameOf).join('; ');
-  return affected.length > 0 ? t('class-deadline-differs', { deadline: course.deadline.text, names }) : undefined;
+/** Asks for Moodle's worksheet if a mark depends on its times. */
+export function describeMissingWorksheet({ roster, marker }: Plan, { students }: ClassReport): string[] {
+  const open = new Set(students.flatMap(({ student, undecided }) => (undecided?.includes('submitted') ? student : [])));
+  const isNeeded = marker.students.some(({ name, system }) => system === 'moodle' && open.has(name));
+  return isNeeded && roster?.system !== 'moodle' ? [t('class-needs-worksheet')] : [];
 }
-
-export const describeBlanks = ({ students }: ClassReport): string[] =>
-  students.flatMap((row) =>
-    row.questions ? t('class-blank', { name: nameOf(row), why: row.questions.join(' ') }) : [],
-  );

@@ -1,14 +1,9 @@
-/** Finds the students of the last run in this one. A label is not enough: it changes when a classmate of the same name hands in. */
+/** Finds the students of the last run in this one. A label is not enough: it changes when a classmate of the same name submits. */
 import type { StudentRow } from '../report/document.ts';
 
-export type RowIdentity = Pick<StudentRow, 'handIn' | 'id' | 'name' | 'student'>;
-
 /** Returns the earlier row of each student who had one. */
-export function findEarlierRows<Earlier extends RowIdentity>(
-  rows: readonly StudentRow[],
-  last: readonly Earlier[],
-): Map<StudentRow, Earlier> {
-  const found = new Map<StudentRow, Earlier>();
+export function findEarlierRows(rows: readonly StudentRow[], last: readonly StudentRow[]): Map<StudentRow, StudentRow> {
+  const found = new Map<StudentRow, StudentRow>();
   const remaining = new Set(last);
   for (const key of ['handIn', 'id', 'name', 'student'] as const) {
     const candidates = Map.groupBy(remaining, (row): string | undefined => row[key]);
@@ -23,5 +18,5 @@ export function findEarlierRows<Earlier extends RowIdentity>(
   return found;
 }
 
-const haveOtherNumbers = (a: RowIdentity, b: RowIdentity): boolean =>
+const haveOtherNumbers = (a: StudentRow, b: StudentRow): boolean =>
   a.id !== undefined && b.id !== undefined && a.id !== b.id;

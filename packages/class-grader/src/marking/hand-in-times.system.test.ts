@@ -1,7 +1,7 @@
 /** Tests that the files and the time of a grade come from one hand-in of one student. */
 import { expect, test } from 'vitest';
 import { zip } from '../../testing/archives.ts';
-import { createSmallClass, solution } from '../../testing/small-class.ts';
+import { createSmallClass, forSolution, solution } from '../../testing/small-class.ts';
 
 type Files = Record<string, string | Buffer>;
 
@@ -24,7 +24,7 @@ const moodle = (status: string, day?: number): string =>
   `Identifier,Full name,Status,Group,Grade,Maximum grade,Last modified (submission),Last modified (grade)
 Participant 7,Jo Lee,${status},Team 2 - WS 2026,,100,${day ? `${day} December 2026 10:00` : '-'},-`;
 const inMoodle = 'Jo Lee_7_assignsubmission_file/election.ts';
-const late = moodle('Submitted', 2);
+const late = moodle('Submitted - 10 hours late', 2);
 
 test.for<[string, Files, string, string, RegExp]>([
   [
@@ -39,7 +39,7 @@ test.for<[string, Files, string, string, RegExp]>([
     { [attempt(1, 'election.ts')]: `import './a.ts';${solution(1)}`, [attempt(3, 'a.ts')]: '' },
     blackboard,
     '',
-    /attempts that differ.*days-late/,
+    /attempts that differ.*"submitted"/,
   ],
   [
     'an unreadable attempt',
@@ -53,7 +53,7 @@ test.for<[string, Files, string, string, RegExp]>([
     { 'leejo_7_5_election.ts': solution(1), 'leejo_LATE_7_9_final.ts': solution(2) },
     canvas,
     '',
-    /as late, but gives no time.*days-late/,
+    /as late, but gives no time.*"submitted"/,
   ],
   [
     'a late report in Canvas',
@@ -117,14 +117,14 @@ test('the download and the worksheet of Moodle must change together', async () =
   expect([(await run()).grade, (await run()).grade]).toEqual(['', '']);
   write('roster.csv', late);
   expect((await run()).grade).toBe('18');
-  write('roster.csv', moodle('Submitted', 3));
-  expect(await run()).toMatchObject({ grade: '', text: expect.stringContaining('--regrade') });
+  write('roster.csv', moodle('Submitted - 1 day late', 3));
+  expect(await run()).toMatchObject({ grade: '', text: expect.stringContaining('Download the submissions') });
   expect([(await run({ regrade: true })).grade, (await run()).grade]).toEqual(['16', '16']);
 });
 
 test('an override of the points does not hide the lateness of an ambiguous submission', async () => {
   const files = { [attempt(3, 'election.ts')]: solution(1), 'lee/election.ts': solution(2) };
-  const override = '3\noverrides: { student: lee, stage: 3, points: 80, reason: appeal }';
+  const override = '3\noverrides: { student: lee, stage: 3, points: 80, reason: appeal, for: none }';
   expect((await createClass(files, blackboard, override).grade()).grade).toBe('');
 });
 
@@ -132,7 +132,12 @@ test.for([
   ['no extension', '', '8', true],
   ['an extension that the student has kept', 'extensions: { Jo Lee: 2026-12-03 }', '10', undefined],
   ['an extension that the student has missed', 'extensions: { Jo Lee: 2026-12-02 }', '9', true],
-  ['excused days', 'overrides: { student: Jo Lee, days-late: 0, reason: ill }', '10', undefined],
+  [
+    'an earlier time',
+    `overrides: { student: Jo Lee, submitted: 2026-12-01, reason: mail, ${forSolution(1)} }`,
+    '10',
+    undefined,
+  ],
 ] as const)('with %s, the reports call work late only if the mark does', async ([, rule, expected, isLate]) => {
   const roster = moodle('Submitted for grading - 1 day 10 hours late', 3);
   const { grade, report } = await createClass({ [inMoodle]: solution(1) }, roster, `3\n${rule}`).grade();
@@ -140,30 +145,50 @@ test.for([
 });
 
 test.for([
-  ['Submitted for grading', '', undefined],
-  ['Zur Bewertung abgegeben', '', undefined],
+  ['Submitted for grading', '', ''],
+  ['Zur Bewertung abgegeben', '', ''],
   ['Submitted for grading - 10 hours late', '', '9'],
   ['Zur Bewertung abgegeben - 10 Stunden später', '', '9'],
   ['Remis pour évaluation - En retard de 10 heures', '', '9'],
-  ['Enviado para calificar', '', undefined],
+  ['Enviado para calificar', '', ''],
   ['Enviado para calificar - 10 horas después', '', '9'],
   ['Enviado para avaliação - 10 horas atrasado', '', '9'],
   ['Consegnato per la valutazione - 10 ore in ritardo', '', '9'],
-  ['評定のために提出済み', '', undefined],
+  ['評定のために提出済み', '', ''],
   ['評定のために提出済み - 10 時間 遅く提出', '', '9'],
-  ['Przesłane do oceny', '', '9'],
+  ['Przesłane do oceny', '', ''],
+  ['Przesłane do oceny - 10 godz. po terminie', '', '9'],
   ['Submitted for grading', 'extensions: { Jo Lee: 2026-12-02 }', '10'],
-  ['Submitted for grading', 'overrides: { student: Jo Lee, days-late: 2, reason: mail }', '8'],
+  [
+    'Submitted for grading',
+    `overrides: { student: Jo Lee, submitted: 2026-12-03, reason: mail, ${forSolution(1)} }`,
+    '8',
+  ],
 ] as const)('after the deadline, the status %j and the rule %j give the grade %s', async ([status, rule, expected]) => {
   const { grade } = createClass({ [inMoodle]: solution(1) }, moodle(status, 2), `3\n${rule}`);
   expect((await grade()).grade).toBe(expected);
 });
 
-test('a deadline before Moodle’s due date is confirmed once', async () => {
-  const { grade, run } = createClass({ [inMoodle]: solution(1) }, moodle('Submitted for grading', 2));
-  expect((await grade()).text).toMatch(/No gradebook.*2026-12-01.*late: Jo Lee\..*--new-calculation/);
-  expect((await run({ newCalculation: true })).grade).toBe('9');
-  expect(await run()).toMatchObject({ grade: '9', text: expect.not.stringContaining('Moodle does not') });
+test('a deadline before Moodle’s due date offers the known time twice, and its correction needs no confirmation', async () => {
+  const { grade, write } = createClass({ [inMoodle]: solution(1) }, moodle('Submitted for grading', 2));
+  const { text, counted } = await grade();
+  expect(text).toMatch(/No grade for Jo Lee: .*correct "deadline"/);
+  expect(counted.offers?.map(({ lines }) => lines)).toEqual([
+    ['overrides:', `  - { student: 7, submitted: "2026-12-02 10:00", reason: "TEXT", ${forSolution(1)} } # Jo Lee`],
+    ['extensions:', '  7: 2026-12-02 10:00 # Jo Lee'],
+  ]);
+  write('course.yaml', `${rules.replace('12-01', '12-02')}3`);
+  expect((await grade()).grade).toBe('10');
+});
+
+test('without a worksheet, only a mark that depends on Moodle’s time stays blank, and the report asks for it once', async () => {
+  const { write, run } = createSmallClass();
+  for (const [i, name] of ['Ada', 'Ben', 'Cy'].entries())
+    write(`class/${name}_${i}_assignsubmission_file/election.ts`, solution(i));
+  write('class/Dan/election.ts', solution(1));
+  const { report, text } = await run({ course: write('course.yaml', `${rules}3`) });
+  expect(report.students.map(({ mark }) => mark?.value)).toEqual([0, undefined, undefined, 10]);
+  expect(text.match(/--roster/g)).toHaveLength(1);
 });
 
 const list = 'Name,Number,Login\n山田 花子,2026034,alice\n鈴木 太郎,2026056,ben77';

@@ -1,21 +1,24 @@
 /** Tests which marks are certain, and which rules and exceptions count by default. */
 import { readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createSmallClass, solution } from '../../testing/small-class.ts';
-import { listActions } from '../overview/actions.ts';
+import { createSmallClass, forFiles, solution } from '../../testing/small-class.ts';
+import { listActions } from '../overview/findings.ts';
 
 type Files = Record<string, string>;
 
 const deadline = 'stages: 3\ndeadline: 2026-12-01\ntimezone: UTC\n';
 const perDay = `${deadline}late: { percent-per-day: 10 }\n`;
 const override = (rule: string, student = 'ada'): string =>
-  `\noverrides: { student: ${student}, ${rule}, reason: oral }`;
+  `\noverrides: { student: ${student}, ${rule}, reason: oral, FOR }`;
 
 /** Grades Ada's files. Their names follow Canvas, or Blackboard if they begin with `HW`. */
 function createClass(files: Files, courseFiles: Files = {}, stage = ['3']) {
   const small = createSmallClass(stage);
   for (const [name, text] of Object.entries(files)) small.write(`class/${name}`, text);
-  const [course] = Object.entries(courseFiles).map(([name, text]) => small.write(name, text));
+  const submitted = Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(/.*_/, ''), text]));
+  const [course] = Object.entries(courseFiles).map(([name, text]) =>
+    small.write(name, text.replace('FOR', forFiles(submitted))),
+  );
   const roster = small.write('roster.csv', 'Name,ID,Login,Raft Weekend\nBen,8,ben,\nAda,7,ada,');
   return { ...small, grade: (more = {}) => small.run({ roster, ...(course && { course }), ...more }) };
 }
@@ -36,16 +39,16 @@ test.for<[string, Files, string | undefined, RegExp[]]>([
     [/rar/],
   ],
   ['an archive that may have a better choice', { ...full, ...archive }, best, [/rar/]],
-  ['lateness without a time', late(1), perDay, [/late.*days-late/]],
-  ['lateness beside an extension', late(1), `${perDay}extensions: { ada: 2026-12-04 }`, [/days-late/]],
-  ['lateness and an archive', { ...late(1), 'ada_LATE_7_2_rest.rar': 'Rar!' }, perDay, [/rar/, /days-late/]],
+  ['lateness without a time', late(1), perDay, [/late.*"submitted"/]],
+  ['lateness beside an extension', late(1), `${perDay}extensions: { ada: 2026-12-04 }`, [/"submitted"/]],
+  ['lateness and an archive', { ...late(1), 'ada_LATE_7_2_rest.rar': 'Rar!' }, perDay, [/rar/, /"submitted"/]],
 ])('%s leaves the mark open, and names the remedy', async ([, files, rules, questions]) => {
   const { counted, grade } = await createClass(files, rules ? { 'course.yaml': rules } : {}).grade();
   const [row] = counted.students;
 
   expect([row?.mark?.value, grade || undefined]).toEqual([undefined, undefined]);
   expect(row?.questions).toEqual(questions.map((each) => expect.stringMatching(each)));
-  expect(listActions(counted)[0]).toMatchObject({ kind: 'blank', name: 'Ada', why: row?.questions?.join(' ') });
+  expect(listActions(counted)[0]).toMatchObject({ kind: 'blank', name: 'Ada', text: row?.questions?.join(' ') });
 });
 
 test.for<[string, Files, string, string]>([
@@ -61,7 +64,7 @@ test.for<[string, Files, string, string]>([
   ['lateness with a flat penalty', late(1), `${deadline}late: { percent-per-day: 20, at-most: 20 }`, '8'],
   ['lateness without a penalty', late(1), `${deadline}late: { percent-per-day: 0 }`, '10'],
   ['lateness without points', late(0), perDay, '0'],
-  ['lateness with days by hand', late(1), perDay + override('days-late: 3'), '7'],
+  ['lateness with a time by hand', late(1), perDay + override('submitted: 2026-12-04'), '7'],
 ])('%s gives a certain mark', async ([, files, rules, expected]) => {
   const { counted, grade } = await createClass(files, { 'course.yaml': rules }).grade();
 
@@ -107,10 +110,7 @@ test('a private file that the last run used must not disappear', async () => {
   await grade();
   rmSync(result(`../${privateFile}`));
 
-  expect(await grade()).toMatchObject({
-    grade: undefined,
-    text: expect.stringMatching(/--course .*course.private.yaml/),
-  });
+  await expect(grade()).rejects.toThrow(/--course .*course.private.yaml/);
   expect((await grade({ newCalculation: true })).grade).toBe('80');
 });
 
@@ -130,7 +130,7 @@ test.for<Files>([{}, { 'course.yaml': 'stages: 1' }])(
 
     const settings = readFileSync(result('settings.json'), 'utf8');
     write('class-graded/settings.json', settings.replaceAll('"main-path"', '"all"'));
-    expect(await grade()).toMatchObject({ grade: undefined, text: expect.stringContaining('instead of "all"') });
+    await expect(grade()).rejects.toThrow('instead of "all"');
     expect((await grade({ newCalculation: true })).grade).toBe(onMainPath);
   },
 );

@@ -1,105 +1,122 @@
-/** Tests with generated semesters that no classmate and no earlier run changes a mark in a gradebook. */
-import { rmSync } from 'node:fs';
+/** Tests generated semesters in Moodle. `testing/semester-model.ts` calculates each expected mark without the grader. */
+import { readFileSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { listFilesBelow } from '@weekend/grading/list-folder';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import {
+  afterAnswers,
+  afterWeek,
+  expectedMark,
+  type Facts,
+  filesOf,
+  firstFacts,
+  formatCourse,
+  formatWorksheet,
+  semesters,
+  type Week,
+} from '../../testing/semester-model.ts';
 import { createSmallClass } from '../../testing/small-class.ts';
+import type { ClassReport, CountedReport } from '../report/document.ts';
+import type { MarkingOptions } from './plan.ts';
 
-const names = ['Ada', 'Ben', 'Cy'];
-const exportNames = { 1: 'concurrency', 3: 'election', 9: 'gossip' };
+type Folder = ReturnType<typeof createSmallClass>;
 
-const handIn = fc.record({
-  stages: fc.subarray([1, 3, 9] as const, { minLength: 1 }),
-  passes: fc.integer({ min: 1, max: 3 }),
-  isFlaky: fc.boolean(),
-});
-
-const rules = fc.record({
-  stages: fc.constantFrom('stages: [1, 3]', 'stages: 1', ''),
-  milestones: fc.constantFrom('milestones: all', ''),
-  late: fc.constantFrom('late: { percent-per-day: 10 }', ''),
-  override: fc.constantFrom('', 'stage: 1, points: 9', 'days-late: 0'),
-});
-
-const flags = fc
-  .tuple(
-    fc.constantFrom<{ stage?: string[]; course?: true }>(
-      {},
-      { stage: ['1'] },
-      { stage: ['1', '3'] },
-      { course: true },
-      { course: true, stage: ['1', '3'] },
-    ),
-    fc.constantFrom<{ seed?: number }>({}, { seed: 7 }),
-  )
-  .map(([counted, seed]) => ({ ...counted, ...seed }));
-
-/** Before each run, a student can hand in again, and the teacher can edit the course or change the flags. */
-const week = fc.record({
-  download: fc.option(fc.record({ who: fc.nat(names.length - 1), handIn }), { freq: 2 }),
-  rules: fc.option(rules, { freq: 2 }),
-  flags: fc.option(flags, { freq: 4 }),
-  newCalculation: fc.constantFrom(true, true, false),
-});
-
-const semesters = fc.record({
-  handIns: fc.array(handIn, { minLength: names.length, maxLength: names.length }),
-  rules,
-  flags,
-  weeks: fc.array(week, { minLength: 3, maxLength: 5 }),
-});
-
-type Generated<T> = T extends fc.Arbitrary<infer Value> ? Value : never;
-type Student = Generated<typeof handIn> & { name: string; day: number };
-type Teaching = Pick<Generated<typeof semesters>, 'rules' | 'flags'>;
-
-/** Writes Moodle's download and worksheet, and the course. Returns the cells of the gradebook, if there is one. */
-async function grade(
-  { write, run, result }: ReturnType<typeof createSmallClass>,
-  students: readonly Student[],
-  { rules: { override, ...others }, flags }: Teaching,
-  newCalculation = false,
-): Promise<Map<string, string | undefined> | undefined> {
+/** Writes Moodle's download and worksheet, and the course. */
+function prepare({ write, result }: Folder, facts: Facts): MarkingOptions {
   rmSync(result('../class'), { recursive: true, force: true });
-  const rows = students.map(({ name, day, stages, passes, isFlaky }) => {
-    const id = names.indexOf(name) + 1;
-    for (const stage of stages.map((number) => exportNames[number]))
-      write(
-        `class/${name}_${id}_assignsubmission_file/${stage}.ts`,
-        `export const ${stage} = { passes: ${passes}, day: ${day}${isFlaky ? ', flaky: true' : ''} };`,
-      );
-    return `Participant ${id},${name},,100,${day} December 2026 10:00`;
-  });
-  const head = 'Identifier,Full name,Grade,Maximum grade,Last modified (submission)';
-  const roster = write('roster.csv', [head, ...rows].join('\n'));
-  const hasOverride = override !== '' && students.some(({ name }) => name === 'Ada');
-  const overrides = hasOverride ? `overrides: { student: Ada, ${override}, reason: oral }` : '';
-  const text = ['deadline: 2026-12-01', 'timezone: UTC', ...Object.values(others), overrides].join('\n');
-
-  const course = flags.course && write('rules.yaml', text);
-  const { grades, report } = await run({ ...flags, course, roster, newCalculation });
-  const marked = report.students.filter(({ mark }) => mark?.value !== undefined);
-  return grades && new Map(marked.map(({ student }, i) => [student, grades[i]]));
+  for (const [i, { name, work }] of facts.students.entries())
+    for (const [file, text] of Object.entries(filesOf(work)))
+      write(`class/${name}_${i + 1}_assignsubmission_file/${file}`, text);
+  return {
+    roster: write('roster.csv', formatWorksheet(facts)),
+    course: write('rules.yaml', formatCourse(facts)),
+    seed: facts.rules.seed,
+    out: result(`../results-${facts.folder}`),
+  };
 }
 
-test('each mark in a gradebook equals that of the student alone, with the same flags, in a new results folder', async () => {
-  let compared = 0;
+function expectMarks({ students }: ClassReport, facts: Facts): void {
+  for (const student of facts.students) {
+    const row = students.find(({ name }) => name === student.name);
+    const expected = expectedMark(facts, student);
+    // The grader also rounds before the deduction.
+    const isEqual = expected !== undefined && Math.abs(expected - (row?.mark?.value ?? Number.NaN)) < 0.011;
+    expect(row?.mark?.value, student.name).toBe(isEqual ? row?.mark?.value : expected);
+  }
+}
+
+/** Expects a refusal that leaves each file of the results folder as it is. */
+async function expectRefusal({ run }: Folder, options: MarkingOptions, remedy: RegExp): Promise<void> {
+  const { out = '' } = options;
+  const read = (): string[] => listFilesBelow(out, []).map((path) => path + readFileSync(join(out, path), 'utf8'));
+  const before = read();
+  await expect(run(options)).rejects.toThrow(remedy);
+  expect(read()).toEqual(before);
+}
+
+/** Pastes the offered lines as they are into a copy of the course, and expects a grade for each student who had none. */
+async function answer(
+  folder: Folder,
+  facts: Facts,
+  { offers = [] }: CountedReport,
+  choice: Week['answer'],
+): Promise<void> {
+  const [overrides = [], offered = []] = offers.map(({ lines }) => lines.filter((line) => line.startsWith(' ')));
+  const extensions = choice === 'excuse' ? offered : [];
+  const isExcused = (line: string): boolean =>
+    line.includes('submitted:') && extensions.some((each) => line.includes(`student: ${each.trim().split(':')[0]},`));
+  const pasted = ['overrides:', ...overrides.filter((line) => !isExcused(line)), 'extensions:', ...extensions];
+  const options = prepare(folder, facts);
+  folder.write('answered/course.private.yaml', pasted.join('\n'));
+  const course = folder.write('answered/course.yaml', formatCourse(facts));
+  const { report } = await folder.run({ ...options, course, out: folder.result('../answers'), newCalculation: true });
+
+  expectMarks(report, afterAnswers(facts, choice));
+  expect(report.students.flatMap(({ questions = [] }) => questions)).toEqual([]);
+}
+
+test('each mark follows from the facts of its week, and the offered lines end each blank', async () => {
+  const seen = { marks: 0, outdated: 0, unclearTimes: 0, looks: 0, refusals: 0 };
   const property = fc.asyncProperty(semesters, async (semester) => {
     const folder = createSmallClass();
-    let students = semester.handIns.map((each, i): Student => ({ ...each, name: names[i] as string, day: 1 }));
-    let teaching: Teaching = semester;
-    for (const [i, { download, rules, flags, newCalculation }] of semester.weeks.entries()) {
-      students = students.map((each, who) =>
-        who === download?.who ? { ...each, ...download.handIn, day: i + 2 } : each,
-      );
-      teaching = { rules: rules ?? teaching.rules, flags: flags ?? teaching.flags };
-      const gradebook = await grade(folder, students, teaching, newCalculation);
-      for (const student of students.filter(({ name }) => gradebook?.has(name))) {
-        const alone = await grade(createSmallClass(), [student], teaching);
-        expect(gradebook?.get(student.name), `week ${i}, ${student.name}`).toBe(alone?.get(student.name));
-        compared++;
+    const confirmed = new Map<number, string>();
+    let facts = firstFacts(semester);
+    for (const week of semester.weeks) {
+      facts = afterWeek(facts, week);
+      const options = prepare(folder, facts);
+      const calculation = JSON.stringify(facts.rules);
+      const earlier = confirmed.get(facts.folder);
+      if (week.hasLook && earlier) {
+        await expectRefusal(folder, { ...options, stage: ['1'], newCalculation: true }, /no marks.*--out/);
+        seen.looks++;
       }
+      const needsConfirmation = earlier !== undefined && earlier !== calculation;
+      if (needsConfirmation) {
+        await expectRefusal(folder, options, /--new-calculation.*--out/);
+        seen.refusals++;
+      }
+
+      const { report, counted } = await folder.run({ ...options, newCalculation: needsConfirmation });
+      confirmed.set(facts.folder, calculation);
+      expectMarks(report, facts);
+      const uploaded = readFileSync(join(options.out ?? '', 'gradebook.csv'), 'utf8').matchAll(
+        /,(\w+),.*,([\d.]+),100,/g,
+      );
+      const marks = report.students.flatMap(({ name, mark }) =>
+        mark?.value === undefined ? [] : [[name, mark.value]],
+      );
+      expect([...uploaded].map(([, name, grade]) => [name, Number(Number(grade).toFixed(2))]).sort()).toEqual(
+        marks.sort(),
+      );
+
+      const questions = report.students.flatMap(({ questions = [] }) => questions);
+      if (questions.length > 0) await answer(folder, facts, counted, week.answer);
+      seen.marks += marks.length;
+      seen.outdated += questions.filter((text) => text.startsWith('The override')).length;
+      seen.unclearTimes += questions.filter((text) => text.includes('due date')).length;
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: 12 });
-  expect(compared).toBeGreaterThan(40);
+  await fc.assert(property, { seed: 1, numRuns: 20 });
+  expect(Object.entries(seen).filter(([, count]) => count < 8)).toEqual([]);
 });

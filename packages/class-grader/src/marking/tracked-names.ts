@@ -7,8 +7,15 @@ import { root } from '@weekend/system/paths';
 import { type Course, loadCourse } from '@weekend/workshop/marks/course';
 import type { Plan } from './plan.ts';
 
+export const listGitRisks = async (plan: Plan): Promise<string[]> => [
+  ...(await describeTrackedNames(plan.rules)),
+  ...describeUnreadRepositories(plan.rules),
+  ...describeUnignoredClass(plan),
+  ...describeUnignored([plan.settings.roster, plan.out]),
+];
+
 /** Checks the rules of this run, and also the usual `course.yaml` if `--course` has replaced it. */
-export async function describeTrackedNames(rules: Course | undefined): Promise<string[]> {
+async function describeTrackedNames(rules: Course | undefined): Promise<string[]> {
   // A mistake in a file that this run does not use must not stop the run.
   const usual = await loadCourse().catch(() => undefined);
   const files = [rules, usual].flatMap(filesWithNames);
@@ -22,11 +29,11 @@ export const describeUnignored = (paths: readonly (string | undefined)[]): strin
   paths.flatMap((path) => (path && wouldBeAdded(path) ? t('course-not-ignored', { path }) : []));
 
 /** Without `--out`, a run looks for its results beside the submissions, so both folders must move together. */
-export const describeUnignoredClass = ({ folder, out, options }: Plan): string[] =>
+const describeUnignoredClass = ({ folder, out, options }: Plan): string[] =>
   describeUnignored([folder]).flatMap((line) => (options.out ? line : [line, t('course-move-results', { out })]));
 
 /** Returns a warning for each repository that Git refuses to read, because the other checks find nothing there. */
-export function describeUnreadRepositories(rules: Course | undefined): string[] {
+function describeUnreadRepositories(rules: Course | undefined): string[] {
   const env = { ...process.env, LC_ALL: 'C' };
   const reasons = [...new Set([root, ...filesWithNames(rules).map((file) => dirname(file))])].flatMap((cwd) => {
     const { status, stderr } = spawnSync('git', ['ls-files'], {

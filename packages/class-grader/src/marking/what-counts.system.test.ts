@@ -12,15 +12,12 @@ function createClass() {
   return { ...small, roster: small.write('roster.csv', 'Name,Login,Raft Weekend\nAda,ada,') };
 }
 
-test('a run that omits or changes the course or the seed of the gradebook writes none, and names them', async () => {
+test('a run that omits or changes the course or the seed of the gradebook is refused, and names them', async () => {
   const { roster, run, write } = createClass();
   const [course, copy] = [write('rules.yaml', 'stages: 3'), write('copy.yaml', 'stages: 3')];
   await run({ roster, course, seed: 77 });
   for (const flags of [{ course }, { course, seed: 5 }, { course: copy, seed: 77 }, { course: undefined, seed: 77 }])
-    expect(await run(flags)).toMatchObject({
-      grade: undefined,
-      text: expect.stringContaining(`(--course ${course} --seed 77)`),
-    });
+    await expect(run(flags)).rejects.toThrow(`(--course ${course} --seed 77)`);
   expect((await run({ course, seed: 77 })).grade).toBe('10');
   expect([(await run({ course: copy, newCalculation: true })).grade, (await run()).grade]).toEqual(['10', '10']);
 });
@@ -52,9 +49,6 @@ test('the stages that release 0.23.0 has remembered are only named', async () =>
   await run({ roster });
   const settings = JSON.parse(readFileSync(result('settings.json'), 'utf8'));
   write('class-graded/settings.json', JSON.stringify({ ...settings, stages: ['3'], usualStages: ['election'] }));
-  expect(await run({ stage: [], newCalculation: true })).toMatchObject({
-    grade: undefined,
-    text: expect.stringContaining('(--stage election --seed 1)'),
-  });
+  await expect(run({ stage: [], newCalculation: true })).rejects.toThrow('(--stage election --seed 1)');
   expect((await run()).grade).toBe('10');
 });

@@ -1,10 +1,10 @@
 /** Creates the top of the class's page: a chart of the marks, and links with counts to what the mentor should read. */
 import { t } from '@weekend/messages/t';
-import type { Action, ClassReport } from '../report/document.ts';
+import type { ClassReport } from '../report/document.ts';
 import { type Html, html, type Part } from '../report/html.ts';
 import { mistakeLine } from '../report/mistakes-page.ts';
-import { groupActions } from './actions.ts';
 import { countSimilar, distributionOf } from './figures.ts';
+import { type Action, groupActions } from './findings.ts';
 
 export function firstScreen(report: ClassReport, actions: readonly Action[]): Html {
   const kinds = groupActions(actions).map(([title, { length }]) => t('class-labelled', { title, value: length }));

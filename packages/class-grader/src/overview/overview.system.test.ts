@@ -1,11 +1,12 @@
 /** Tests the counts with which the report begins, and what it shows of the roster. */
 import { rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { createSmallClass, solution } from '../../testing/small-class.ts';
+import { createSmallClass, forSolution, solution } from '../../testing/small-class.ts';
 import { classPage } from '../report/class-page.ts';
 import { classCsv } from '../report/csv.ts';
-import { listActions } from './actions.ts';
+import { classTable } from '../report/table.ts';
 import { distributionOf } from './figures.ts';
+import { formatForTerminal, listActions, listChanges } from './findings.ts';
 import { lastScreen } from './last-screen.ts';
 
 const stage = ['election'];
@@ -17,7 +18,7 @@ test('each student who needs action counts once, and a low or settled grade need
   const roster = write('roster.csv', ['Name,Login,Raft Weekend', ...rows].join('\n'));
   const course = write(
     'course.yaml',
-    'stages: 3\nmilestones: all\noverrides: [{ student: oral, mark: 50, reason: exam }]',
+    'stages: 3\nmilestones: all\noverrides: [{ student: oral, mark: 50, reason: exam, for: none }]',
   );
   for (const name of ['low', 'partly', 'entered', 'stranger', 'twice', 'twice1'])
     write(`class/${name}/election.ts`, solution(0));
@@ -34,9 +35,11 @@ test('each student who needs action counts once, and a low or settled grade need
     'missing absent',
   ]);
   const page = classPage(counted, 'class', String);
-  expect(page).toMatch(/href="#actions" class="urgent"><strong>8<.*cannot open work.zip[^\n]*Export the roster/s);
+  expect(page).toMatch(/href="#actions" class="urgent"><strong>8<.*cannot open work.zip[^\n]*Not in the roster/s);
   for (const [, id] of page.matchAll(/href="#(.*?)"/g)) expect(page).toContain(`id="${id}"`);
-  expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade (3): broken; partly; unknown\n');
+  expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade: 3\n');
+  const terminal = [classTable(counted), ...formatForTerminal(counted), lastScreen(counted, [])].join('\n');
+  expect(terminal.match(/partly|cannot open/g)).toEqual(['partly', 'cannot open', 'partly', 'cannot open']);
 });
 
 test('a first run has no changes, later first grades take one line, and a removed submission needs action only if the roster has no grade', async () => {
@@ -45,9 +48,12 @@ test('a first run has no changes, later first grades take one line, and a remove
   const roster = (grade: string): string =>
     write('roster.csv', ['Name,Login,Raft Weekend', ...names.map((name) => `${name},${name}1,${grade}`)].join('\n'));
   for (const name of names) write(`class/${name}/election.ts`, solution(1));
-  expect((await run({ roster: roster(''), stage })).counted.changes).toEqual([]);
+  expect(listChanges((await run({ roster: roster(''), stage })).counted)).toEqual([]);
   const { report, counted } = await run({ roster: roster(''), stage });
-  expect([report.changes?.length, counted.changes]).toEqual([6, [expect.stringContaining('for 6 students')]]);
+  expect([report.changes?.length, listChanges(counted)]).toMatchObject([
+    6,
+    [{ text: expect.stringContaining('for 6 students') }],
+  ]);
   expect(listActions(counted)).toEqual([]);
   rmSync(result('../class/ben'), { recursive: true });
   expect(listActions((await run({ roster: roster('10') })).counted)).toEqual([]);
@@ -57,7 +63,9 @@ test('a first run has no changes, later first grades take one line, and a remove
 test('the chart has a bar for each tenth and one for the highest mark, and a blank is no 0', async () => {
   const { write, run } = createSmallClass();
   write('class/blank/work.zip', 'damaged');
-  const overrides = [0, 0.69, 0.7, 2.1, 6.99, 7].map((mark, i) => `{ student: s${i}, mark: ${mark}, reason: exam }`);
+  const overrides = [0, 0.69, 0.7, 2.1, 6.99, 7].map(
+    (mark, i) => `{ student: s${i}, mark: ${mark}, reason: exam, for: none }`,
+  );
   const { counted } = await run({ course: write('course.yaml', `stages: 3\nscale: 7\noverrides: [${overrides}]`) });
   const { bars, median } = distributionOf(counted) ?? {};
   expect(bars?.map(({ count }) => count)).toEqual([2, 1, 0, 1, 0, 0, 0, 0, 0, 1, 1]);
@@ -73,6 +81,9 @@ test.for([
   const { write, run } = createSmallClass();
   write('class/Ada/election.ts', solution(1));
   const { report, counted } = await run({ roster: write('roster.csv', roster), stage });
-  expect(classCsv(report)).toMatch(new RegExp(`,note,name,section,login\r\n.*,Ada,${cells}\r\n$`));
+  expect(classCsv(report)).toMatch(
+    new RegExp(`,note,name,section,login,fingerprint\r\n.*,Ada,${cells},${forSolution(1)}\r\n$`),
+  );
   expect(classPage(counted, 'class', String)).toMatch(shown);
+  expect(classPage(counted, 'class', String)).toContain(forSolution(1));
 });

@@ -1,21 +1,20 @@
 /** Writes the overrides that end the mentor's actions. Unlike an edit of a submission, an override outlasts the next download of the same files. */
 import { resolve } from 'node:path';
+import { t } from '@weekend/messages/t';
 import { courseStages } from '@weekend/workshop/marks/counted';
 import { type Course, courseFileName, privateFileOf } from '@weekend/workshop/marks/course';
-import type { Plan } from '../marking/plan.ts';
 import { isTracked } from '../marking/tracked-names.ts';
 import type { CountedReport, StudentRow } from '../report/document.ts';
 import { nameOf } from '../report/notes.ts';
-import { findBrokenStages, listActions } from './actions.ts';
+import { findActions, findBrokenStages } from './findings.ts';
 
-export function suggestOverrides(report: CountedReport, course: Course, plan: Plan): CountedReport['overrides'] {
+type Offers = NonNullable<CountedReport['offers']>;
+
+export function suggestOverrides({ students, findings = [] }: CountedReport, course: Course): Offers {
   // An override does not match a submission with the roster.
-  const rosterActions = report.rosterActions ?? [];
-  const unmatched = rosterActions.flatMap(({ kind, student }) => (kind === 'unmatched' ? student : []));
-  const open = new Set(listActions(report).map(({ student }) => student));
-  const rows = report.students.filter(({ student }) => open.has(student) && !unmatched.includes(student));
-  // A run that leaves out stages of the course applies no overrides.
-  if (rows.length === 0 || (plan.rules && !plan.course)) return undefined;
+  const unmatched = findings.flatMap(({ kind, student }) => (kind === 'unmatched' ? student : []));
+  const rows = students.filter((row) => findActions(row).length > 0 && !unmatched.includes(row.student));
+  if (rows.length === 0) return [];
 
   const last = course.files.at(-1);
   const file = last && isTracked(last) ? privateFileOf(last) : (last ?? resolve(courseFileName));
@@ -24,22 +23,47 @@ export function suggestOverrides(report: CountedReport, course: Course, plan: Pl
     .map(({ number }) => number)
     .join(', ')}`;
   const rules = last ? [] : [stages, `scale: ${course.scale}`, ...(course.isMainPathOnly ? [] : ['milestones: all'])];
-  const heading = course.overrides.some((each) => each.file === file) ? [] : ['overrides:'];
-  return { file, lines: [...rules, ...heading, ...rows.flatMap(linesOf)] };
+  const heading = (key: 'overrides' | 'extensions'): string[] =>
+    course[key].some((each) => each.file === file) ? [] : [`${key}:`];
+
+  const overrides = [...rules, ...heading('overrides'), ...rows.flatMap(formatOverrides)];
+  const extensions = rows.flatMap((row) => {
+    const time = row.proposals?.submitted?.extension;
+    return time ? withComment(`  ${formatLogin(row)}: ${time}`, row) : [];
+  });
+  const excuses = { advice: t('question-extensions'), lines: [...heading('extensions'), ...extensions] };
+  return [{ advice: t('question-overrides', { file }), lines: overrides }, ...(extensions.length > 0 ? [excuses] : [])];
 }
 
-function linesOf(row: StudentRow): string[] {
-  const login = row.logins?.[0] ?? row.id ?? row.student;
-  const student = /^\w[\w.@-]*$/.test(login) ? login : JSON.stringify(login);
-  const name = login === nameOf(row) ? [] : [nameOf(row)];
-  const targets = new Set([...(row.undecided ?? []), ...findBrokenStages(row)]);
-  return (targets.size === 0 || targets.has('mark') ? ['mark'] : [...targets]).map((target) => {
-    const [stage, key = 'points'] = target.split('/');
-    const rule = target === 'mark' || target === 'days-late' ? target : `stage: ${stage}, ${key}`;
-    const value = key === 'file' ? '"FILE"' : 'NUMBER';
+function formatOverrides(row: StudentRow): string[] {
+  const { undecided = [], proposals = {} } = row;
+  const targets = new Set([...undecided, ...(undecided.includes('mark') ? [] : findBrokenStages(row))]);
+  return (targets.size === 0 ? ['mark'] : [...targets]).map((target) => {
+    const [stage, ofStage = 'points'] = target.split('/');
+    const key = target === 'mark' || target === 'submitted' ? target : ofStage;
+    const { value, outdated } = proposals[target] ?? {};
+    const fields = [
+      `student: ${formatLogin(row, outdated?.student)}`,
+      ...(key === target ? [] : [`stage: ${stage}`]),
+      `${key}: ${JSON.stringify(value) ?? placeholders[key] ?? 'NUMBER'}`,
+      `reason: ${JSON.stringify(outdated?.reason ?? 'TEXT')}`,
+      `for: ${row.fingerprint}`,
+    ];
     const result = row.stages.find((each) => each.stage === stage);
     const versions = key === 'file' && result?.kind === 'refused' ? (result.versions ?? []) : [];
-    const comment = [...name, ...versions].join(' | ').replaceAll(/\s/g, ' ');
-    return `  - { student: ${student}, ${rule}: ${value}, reason: "TEXT", for: ${row.fingerprint} }${comment && ` # ${comment}`}`;
+    return withComment(`  - { ${fields.join(', ')} }`, row, [...versions, ...(outdated ? [outdated.earned] : [])]);
   });
+}
+
+const placeholders: Readonly<Record<string, string>> = { file: '"FILE"', submitted: '"TIME"' };
+
+function formatLogin({ logins, id, student }: StudentRow, name = student): string {
+  const login = logins?.[0] ?? id ?? name;
+  return /^\w[\w.@-]*$/.test(login) ? login : JSON.stringify(login);
+}
+
+function withComment(line: string, row: StudentRow, notes: readonly string[] = []): string {
+  const name = formatLogin(row) === nameOf(row) ? [] : [nameOf(row)];
+  const comment = [...name, ...notes].join(' | ').replaceAll(/\s/g, ' ');
+  return comment ? `${line} # ${comment}` : line;
 }

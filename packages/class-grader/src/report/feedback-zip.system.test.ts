@@ -1,7 +1,7 @@
 /** Tests that Moodle can give each page of `feedback.zip` to its student, and to no other. */
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { createSmallClass, solution } from '../../testing/small-class.ts';
+import { createSmallClass, forSolution, solution } from '../../testing/small-class.ts';
 
 const head = 'Identifier,Full name,Group,Grade,Maximum grade,Last modified (submission),Last modified (grade)';
 const person = (id: number, name: string, group = '', grade = ''): string =>
@@ -52,8 +52,8 @@ timezone: UTC
 late: { percent-per-day: 10 }
 extensions: { Ada Roe: 2026-12-24 }
 overrides:
-  - { student: Ada Roe, stage: 3, points: 77, reason: hospital }
-  - { student: Ben Poe, mark: 66, reason: hospital }`;
+  - { student: Ada Roe, stage: 3, points: 77, reason: hospital, ${forSolution(1)} }
+  - { student: Ben Poe, mark: 66, reason: hospital, ${forSolution(1)} }`;
   const members = [person(1, 'Ada Roe', 'Red'), person(2, 'Ben Poe', 'Red')];
   const pages = await readPages({ 'Red_31_assignsubmission_file/election.ts': solution(1) }, members, rules);
   expect(Object.keys(pages ?? {})).toEqual(['Red_31_assignsubmission_file_/feedback.html']);
@@ -64,6 +64,21 @@ overrides:
   expect(text).toContain('10 of 100');
   expect(text).not.toMatch(/Roe|Poe|hospital|77|66|12-24|Mark:/);
 });
+
+test.for([
+  ['stages: 3\nscale: 20', /Mark: 2 of 20.*2 of 20 is 10 of 100/s, undefined],
+  [`stages: 3\noverrides: { student: Ben, mark: 66, reason: oral, ${forSolution(1)} }`, /^(?!.*Mark:)/s, 'Ada; Ben'],
+] as const)(
+  'with %j, a group’s page has the calculation, or the report names the members',
+  async ([rules, page, names]) => {
+    const { write, run } = createSmallClass();
+    write('class/Red_31_assignsubmission_file/election.ts', solution(1));
+    const roster = write('roster.csv', [head, person(1, 'Ada', 'Red'), person(2, 'Ben', 'Red')].join('\n'));
+    const { feedback = new Uint8Array(), text } = await run({ course: write('course.yaml', rules), roster });
+    expect(Object.values(unzipSync(feedback)).map((data) => strFromU8(data))).toEqual([expect.stringMatching(page)]);
+    expect(/has the calculation for: (.*?)\./.exec(text)?.[1]).toBe(names);
+  },
+);
 
 test('there is no archive for Canvas, or if the roster gets no gradebook', async () => {
   expect(await readPages({ 'leejo_7_5_election.ts': solution(1) }, [])).toBeUndefined();

@@ -8,9 +8,10 @@ import { expect, test } from 'vitest';
 import { gradeWithPoints } from '../../testing/grades.ts';
 import { classReport } from '../class-report.ts';
 import { type HandInName, parseHandInName } from '../collect/hand-in-name.ts';
+import { createMarker } from '../marking/marker.ts';
+import { formatFinding } from '../overview/findings.ts';
 import type { StageResult } from '../report/document.ts';
 import { fillGradebook } from './gradebook.ts';
-import { describeUnmatched, matchStudents } from './match.ts';
 import { parseRoster } from './roster.ts';
 
 type Filled = { lines: string[]; warnings: string[]; aboutColumn: readonly string[] };
@@ -30,12 +31,12 @@ function fillColumn(file: string | Buffer, column: string | undefined, ...submis
     submissions.map((student) => ({ student, stages })),
     [],
   );
-  const matching = matchStudents(students, roster);
-  const { text, warnings } = fillGradebook(report, roster, matching.people, { ownGrades: {}, replaced: [] });
+  const marker = createMarker(students, undefined, roster, {});
+  const { text, findings } = fillGradebook(report, roster, marker.people, { ownGrades: {}, replaced: [] });
   return {
     lines: text.trim().split('\r\n'),
-    aboutColumn: warnings,
-    warnings: describeUnmatched(matching),
+    aboutColumn: findings.flatMap(({ kind, text }) => (kind === 'warning' ? text : [])),
+    warnings: marker.findings.map(formatFinding),
   };
 }
 
@@ -89,7 +90,7 @@ test.for([
 
 test('ambiguous, unknown and missing students are listed', () => {
   expect(fill(stringify(canvas), 'Lisa Lee', 'stranger').warnings.join('\n')).toMatch(
-    /Lisa \(1\); Lee, Lisa \(2\).*\n.*stranger\n.*Jörg \(3\)$/,
+    /Lisa \(1\); Lee, Lisa \(2\).*\nstranger: Not in the roster.*\nMüller, Jörg: .*without a submission.*$/,
   );
 });
 
@@ -117,13 +118,14 @@ test('the way in which a roster was saved does not change the result', async () 
 test.for([
   'identifier;full name;grade;maximum grade;last modified (grade);feedback comments',
   'Identifiant;Nom complet;Note;Note maximale;Dernière modification (note);Feedback par commentaires',
-])('Moodle gets a scaled grade and feedback: %s', (head) => {
+])('Moodle gets a scaled grade, and no column for comments: %s', (head) => {
   const { lines } = fill(
     `${head}\nParticipant 9;Jo;5;20;-;\nParticipant 1;Jo;;20,00;-;Good. [Raft Weekend: election: 5 of 100.]`,
     'Jo_1_assignsubmission_file',
   );
-  expect(lines.slice(1)).toEqual([
-    'Participant 1,Jo,18,"20,00",-,"Good. [Raft Weekend: election: 90 of 100, 1 milestone fails. 90 of 100 is 18 of 20.]"',
+  expect(parse(lines.join('\n'))).toEqual([
+    [...Array(4).fill(expect.any(String)), expect.stringMatching(/\((grade|note)\)$/)],
+    ['Participant 1', 'Jo', '18', '20,00', '-'],
   ]);
 });
 
@@ -140,22 +142,6 @@ test.for<[string, string[]]>([
   // Blackboard's .xls file is text in UTF-16, separated by tabs.
   const file = Buffer.from(stringify(table, { delimiter: '\t', quoted_string: true, bom: true }), 'utf16le');
   expect(fill(file, 'lee1').lines).toEqual(expected.map((cell, i) => `${table[i]?.slice(0, 4)},${cell}`));
-});
-
-test.for([
-  ['<p>[Raft Weekend: election: 5 of 100.]</p><p>See me.</p>', '<p>NEW</p><p>See me.</p>'],
-  ['[Raft Weekend: election: 5 / 100、マイルストーン 2 個が不合格.] Plus 8.', 'NEW Plus 8.'],
-  ['[Raft Weekend: a sentence of another release.] Deadline: missed [2 days].', 'NEW Deadline: missed [2 days].'],
-  ['[Raft Weekend: election: 5 of 100. See me [room 2].', '[Raft Weekend: election: 5 of 100. See me [room 2]. NEW'],
-  ['Raft Weekend: well done.', 'Raft Weekend: well done. NEW'],
-  ['- tidy', '&#45; tidy NEW'],
-])('the teacher’s words in the comment %j stay', ([before, after]) => {
-  const head = ['Identifier', 'Full name', 'Grade', 'Maximum grade', 'Feedback comments'];
-  const [, row] = fill(
-    stringify([head, ['Participant 1', 'Jo', '', '100', before]]),
-    'Jo_1_assignsubmission_file',
-  ).lines;
-  expect(row).toContain(after?.replace('NEW', '[Raft Weekend: election: 90 of 100, 1 milestone fails.]'));
 });
 
 test.for(['Name,NetID', 'Name,Student No.', '氏名,学生番号', 'Student,ID', 'Nom,Matricule'])(

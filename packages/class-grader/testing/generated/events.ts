@@ -1,4 +1,5 @@
 /** Plays what happens after the first grading. An event that does not fit the class does nothing. */
+import assert from 'node:assert/strict';
 import type { MarkingOptions } from '../../src/marking/plan.ts';
 import { expectGrades, expectRefusal } from './expectations.ts';
 import { type Class, type Event, type Student, studentsOf } from './model.ts';
@@ -39,6 +40,8 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
     const { teacher, student } = scene;
     if (!hasOneHandIn(student) || student.hasAppeal) return;
     change(scene, { hasMailedCorrection: true });
+    // The override was given for files that no longer belong to the student alone.
+    if (scene.before.hasRules && student.override) scene.unclear.add(student.id);
     teacher.write({ [`class/${student.name} (correction)/election.ts`]: 'export const election = { passes: 6 };' });
     await check(scene);
   },
@@ -50,7 +53,7 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
 
   async look(scene) {
     const { teacher } = scene;
-    expectRefusal(await teacher.grade({ ...teacher.options(), stage: ['gossip'] }), /--new-calculation/);
+    await assert.rejects(teacher.grade({ ...teacher.options(), stage: ['gossip'] }), /contains marks.*--out/);
     await check(scene);
   },
 
@@ -58,7 +61,7 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
     const { teacher, before } = scene;
     if (!before.hasRules) return;
     teacher.given = { ...before, percentPerDay: before.percentPerDay + 1 };
-    expectRefusal(await teacher.grade(teacher.options()), /--new-calculation/);
+    await assert.rejects(teacher.grade(teacher.options()), /--new-calculation/);
     await check(scene, { ...teacher.options(), newCalculation: true });
   },
 
@@ -75,7 +78,7 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
     const outcome = await teacher.grade({ ...options, column: title });
     expectGrades({ ...teacher.given, hasRules: false }, outcome, { stages: ['election', 'gossip'], title });
     // The last gradebook has the rules of the second assignment.
-    expectRefusal(await teacher.grade(teacher.options()), /second.yaml.*--new-calculation/);
+    await assert.rejects(teacher.grade(teacher.options()), /second.yaml.*--new-calculation/);
     await check(scene, { ...teacher.options(), newCalculation: true });
   },
 

@@ -1,7 +1,7 @@
 /** Checks the outcome of one run: each cell is the true grade, the teacher's own, or is listed and stays as it was. */
 import assert from 'node:assert/strict';
 import { type Class, handGradeOf, type Student, studentsOf, trueGrade } from './model.ts';
-import { cellOf, type Outcome, rowOf } from './teacher.ts';
+import { cellOf, type Outcome } from './teacher.ts';
 
 interface Expectation {
   stages: readonly string[];
@@ -20,7 +20,7 @@ function expectGrade(given: Class, student: Student, outcome: Outcome, { stages,
   const [cell, grade] = [cellOf(table, student, title), trueGrade(given, student, stages)];
   const context = `student ${student.id}: expected ${grade}, found "${cell}"\n${lines.join('\n')}`;
   const isOverridden = given.hasRules && student.override !== undefined;
-  const handGrade = title === undefined && !isOverridden ? handGradeOf(given, student) : '';
+  const handGrade = title === undefined ? handGradeOf(given, student) : '';
   const about = lines.filter((line) => isAbout(line, student)).join('\n');
   // A learning system gets no row without a grade, and a list keeps its cell.
   const unchanged = given.system === 'list' ? cellOf(exported, student, title) : undefined;
@@ -33,7 +33,7 @@ function expectGrade(given: Class, student: Student, outcome: Outcome, { stages,
     assert.match(about, /No grade|without a submission/, `the blank is not listed: ${context}`);
   } else assert.ok(isTrue, context);
   if (!given.system.startsWith('moodle')) return;
-  expectComment(table, student);
+  assert.doesNotMatch(table[0]?.join() ?? '', /comments/, 'the upload would replace the comments');
   if (student.isDraft && student.channel === 'system' && grade !== undefined && !isOverridden)
     assert.match(about, /draft/, `the draft is not listed: ${context}`);
 }
@@ -46,9 +46,6 @@ export function expectRefusal({ lines, table }: Outcome, wayOut: RegExp): void {
 /** Returns the cell after the upload. Moodle gets no row for a grade that it already has. */
 const findShownCell = (given: Class, student: Student, { exported }: Outcome, cell?: string): string | undefined =>
   cell ?? (given.system.startsWith('moodle') ? cellOf(exported, student) : undefined);
-
-const expectComment = (table: string[][], student: Student): void =>
-  assert.ok(rowOf(table, student)?.at(-1)?.startsWith(student.comment) ?? true, 'the comment is lost');
 
 /** Returns the uploaded grade if the roster rounds it. Such a cell may be the teacher's, so it stays while this grade is true. */
 function findRoundedGrade(student: Student, { uploaded, exported }: Outcome, title?: string): string | undefined {

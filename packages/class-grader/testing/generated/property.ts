@@ -35,15 +35,13 @@ async function gradeFirst(teacher: Teacher): Promise<void> {
   const first = await teacher.grade(teacher.options());
   expectGrades(given, first, given);
   teacher.upload(first);
-  // The teacher adds a comment, and repeats the command.
   const isMoodle = given.system.startsWith('moodle');
-  const commented = first.table?.map((row, i) =>
-    isMoodle && i > 0 ? row.with(-1, `${row.at(-1)} Appeal heard.`.trim()) : row,
-  );
-  const exported = rosterOf(given, (student) => cellOf(first.table ?? [], student) ?? handGradeOf(given, student)).map(
-    (row) => (isMoodle && commented?.find(([id]) => id === row[0])) || row,
-  );
+  const exported = rosterOf(given, (student) => cellOf(first.table ?? [], student) ?? handGradeOf(given, student));
   const second = await teacher.grade(teacher.options(exported));
-  assert.deepEqual(second.table, isMoodle ? commented?.slice(0, 1) : commented, 'a second run changes the gradebook');
+  assert.deepEqual(
+    second.table,
+    isMoodle ? first.table?.slice(0, 1) : first.table,
+    'a second run changes the gradebook',
+  );
   assert.doesNotMatch(second.lines.join('\n'), /gradebook (gets|changes)|in the last run, now/);
 }

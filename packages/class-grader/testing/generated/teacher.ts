@@ -26,6 +26,9 @@ export class Teacher {
   /** The uploaded grades of the first assignment, by the students' ids. */
   readonly #uploaded = new Map<number, string>();
 
+  /** The fingerprints that the teacher has copied into overrides, by the student's number and the reason. */
+  readonly #copied = new Map<string, string>();
+
   constructor(root: string, given: Class) {
     this.#root = root;
     this.given = given;
@@ -68,18 +71,37 @@ export class Teacher {
   options(roster: string[][] = this.export()): MarkingOptions {
     return {
       roster: this.write({ 'roster.csv': stringify(roster) }),
-      ...(this.given.hasRules
-        ? { course: this.write({ 'rules.yaml': rulesOf(this.given) }) }
-        : { stage: [...this.given.stages] }),
+      ...(this.given.hasRules ? { course: join(this.#root, 'rules.yaml') } : { stage: [...this.given.stages] }),
       ...(this.given.hasSecondAssignment && { column: 'Raft Weekend' }),
     };
   }
 
   async grade(options: MarkingOptions): Promise<Outcome> {
+    await this.#writeRules();
     const { lines } = await markFolder(join(this.#root, 'class'), options);
     const file = join(this.#root, 'class-graded', 'gradebook.csv');
     const table = existsSync(file) ? parse(readFileSync(file), { bom: true }) : undefined;
     return { lines, table, exported: this.export(), uploaded: new Map(this.#uploaded) };
+  }
+
+  /** A new override gets the fingerprint that a run into another folder shows. */
+  async #writeRules(): Promise<void> {
+    const needed: string[] = [];
+    rulesOf(this.given, (number, reason) => String(needed.push(`${number} ${reason}`)));
+    const missing = this.given.hasRules ? needed.filter((key) => !this.#copied.has(key)) : [];
+    if (missing.length > 0) {
+      const roster = this.write({ 'look.csv': stringify(this.export()) });
+      const options = { roster, stage: ['election'], out: join(this.#root, 'look') };
+      const { students } = (await markFolder(join(this.#root, 'class'), options)).report;
+      for (const key of missing)
+        this.#copied.set(
+          key,
+          students.find(({ logins }) => logins?.includes(key.split(' ')[0] ?? ''))?.fingerprint ?? 'none',
+        );
+    }
+    this.write({
+      'rules.yaml': rulesOf(this.given, (number, reason) => this.#copied.get(`${number} ${reason}`) ?? ''),
+    });
   }
 
   /** Each row of the gradebook replaces a grade, also with an empty cell. */

@@ -10,8 +10,8 @@ export function compareRules(used: Course, other: Course): { key: string; value:
     .map(([key, value]) => ({ key, value: value ?? '–', otherValue: otherValues[key] ?? '–' }));
 }
 
-/** Compares two values of a course's rule. A deadline has the form `TIME (ZONE)`, as in stored results, and is compared as a time. */
-export function isSameRule(key: string, one = '', other = ''): boolean {
+/** Compares two values of a course's rule. A deadline has the form `TIME (ZONE)`, and is compared as a time. */
+function isSameRule(key: string, one = '', other = ''): boolean {
   const readTime = (value: string): number | string => {
     const [, time, zone] = /^(.*) \((.+)\)$/s.exec(value) ?? [];
     return (time && zone && parseDeadline(time, zone)) || value;

@@ -1,23 +1,23 @@
-/** Identifies the work in a hand-in, so that an override does not outlast it. Another download of the same files gives the same value. */
+/** Identifies the work in a submission, so that an override does not outlast it. Another download of the same files gives the same value. */
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
-import { stageOfName } from '@weekend/workshop/files/stage-of-name';
-import type { Contents } from '@weekend/workshop/hand-in/archives';
-import { type Entry, maxFileBytes } from '@weekend/workshop/hand-in/entry';
-import { isCodeName, ownFiles, withoutCopySuffix } from '@weekend/workshop/hand-in/file-names';
-import { isUntouched } from '@weekend/workshop/untouched-stub';
+import { stageOfName } from '../files/stage-of-name.ts';
+import { isUntouched } from '../untouched-stub.ts';
+import type { Contents } from './archives.ts';
+import { type Entry, maxFileBytes } from './entry.ts';
+import { isCodeName, ownFiles, withoutCopySuffix } from './file-names.ts';
 
-/** The fingerprint of each hand-in whose files cannot be listed. */
+/** The fingerprint of each submission whose files cannot be listed. */
 export const unlistedFingerprint = '000000';
 
-/** Further files count only with their names and sizes, so that a huge hand-in does not delay the class. */
+/** Further files count only with their names and sizes, so that a huge submission does not delay the class. */
 const maxReadFiles = 500;
 
 /**
  * Returns six hexadecimal digits. They depend on the code, the files named like a stage, and the archives that cannot be opened.
  * A stub is no work, so it does not count.
  */
-export async function fingerprintHandIn({
+export async function fingerprintSubmission({
   entries,
   unopened,
 }: Pick<Contents, 'entries' | 'unopened'>): Promise<string> {

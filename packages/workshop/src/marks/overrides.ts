@@ -1,0 +1,28 @@
+/** Decides which overrides apply to a submission, so that an old decision never hides new work. */
+import type { Course, Override } from './rules.ts';
+
+/** The fingerprint of a student without a submission. */
+export const noSubmission = 'none';
+
+/** Returns the last override of each target for a student, because it replaces those above it. */
+export function listOverrides({ overrides }: Course, isStudent: (name: string) => boolean): Override[] {
+  const own = overrides.filter(({ student }) => isStudent(student));
+  return [...new Map(own.map((each) => [targetOf(each), each])).values()];
+}
+
+/** Splits a student's overrides into those that were given for this submission, and those with another or no fingerprint. */
+export function splitOverrides(
+  course: Course,
+  { isStudent, fingerprint }: { isStudent(name: string): boolean; fingerprint: string },
+): Record<'valid' | 'outdated', Override[]> {
+  const { valid = [], outdated = [] } = Object.groupBy(listOverrides(course, isStudent), (each) =>
+    each.fingerprint === fingerprint ? 'valid' : 'outdated',
+  );
+  return { valid, outdated };
+}
+
+/** Returns `mark`, `submitted`, a stage's name for its points, or `STAGE/file`. */
+export function targetOf(override: Override): string {
+  if (override.target === 'file') return `${override.stage.name}/file`;
+  return typeof override.target === 'string' ? override.target : override.target.name;
+}
