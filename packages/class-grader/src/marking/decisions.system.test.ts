@@ -138,7 +138,9 @@ test('without a roster, the offered line of a student without a submission gives
   const { write, run } = createSmallClass();
   write('class/ben/election.ts', solution(1));
   const course = write('course.yaml', 'stages: 3\noverrides:\n  - { student: Kim, mark: 30, reason: oral }\n');
-  appendFileSync(course, complete((await run({ course })).counted, 0));
+  const offered = complete((await run({ course })).counted, 0);
+  expect(offered).toContain('without this line, there is no mark');
+  appendFileSync(course, offered);
   expect((await run()).report.students.map(({ mark, fingerprint }) => [mark?.value, fingerprint])).toEqual([
     [10, forSolution(1).slice(-6)],
     [30, 'none'],
