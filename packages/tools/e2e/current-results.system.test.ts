@@ -1,6 +1,7 @@
 /**
  * Finishes stage 03, breaks it in several ways, and reads the complete text of every screen. No step passes after a change, and no
- * other stage is finished. So each ✔ belongs to earlier files, whichever component shows it.
+ * other stage is finished. So each ✔ belongs to earlier files, whichever component shows it. No screen may blame another
+ * file or step, and after the repair, the student's run and position must be as before.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -38,6 +39,27 @@ const changes = {
   'a broken helper file': { ...finished, helper: 'export {' },
 } satisfies Record<string, Files>;
 
+/** With these changes, the file loads. */
+const loadable: readonly string[] = ['wrong logic', 'the stub'];
+
+/** Matches the files that run beside stage 03, and a further step, which the student never begins. */
+const neighbours = /log-replication|kv-store|by reference|going further/i;
+const otherFile = /\b(?!election|helper)[\w-]+\.ts\b/i;
+const anyStep = /\bstep \d/i;
+
+/** What no new line may name. Without work in stage 03, the student is at the start, so the screens offer the first step of stage 01. */
+const falseBlames: Record<string, RegExp[]> = {
+  'wrong logic': [neighbours, otherFile],
+  'a syntax error': [neighbours, otherFile, anyStep],
+  'an endless loop': [neighbours, otherFile, anyStep],
+  'the stub': [neighbours],
+  'no file': [neighbours],
+  'a broken helper file': [neighbours, otherFile, anyStep],
+} satisfies Record<keyof typeof changes, RegExp[]>;
+
+/** A run in which the student has crashed a node. */
+const playground = '#/playground?nodes=3&seed=7&who=mrr&do=x2!5000&at=lfls';
+
 /** The address of each page, and an element that appears when it has loaded the student's results. */
 const pages = {
   home: ['#/', '.stage-lists'],
@@ -47,13 +69,24 @@ const pages = {
 
 const waiting = { timeout: 120_000 };
 
-describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release'], timeout: 600_000 }, () => {
+/** Records each ✔ that a page shows from now on, however briefly. Returns a function that reads them. */
+async function recordTicks(page: Page): Promise<() => Promise<string[]>> {
+  const seen = await page.evaluateHandle<string[]>(`{
+    const seen = [];
+    const look = () => seen.push(...(document.body.textContent.match(/✔.{0,60}/g) ?? []));
+    new MutationObserver(look).observe(document.body, { subtree: true, childList: true, characterData: true });
+    seen;
+  }`);
+  return () => seen.jsonValue();
+}
+
+describe('a broken file misleads on no screen', { tags: ['browser', 'tmux', 'release'], timeout: 600_000 }, () => {
   let whole: Whole;
   let browser: Browser;
   let context: Awaited<ReturnType<Browser['newContext']>>;
   let board: ChildProcess;
   let boardLink: string;
-  let tabs: Record<keyof typeof pages | 'simulation' | 'board', Page>;
+  let tabs: Record<keyof typeof pages | 'simulation' | 'playground' | 'board', Page>;
 
   const start = (...args: string[]) =>
     spawn(process.execPath, ['packages/cli/bin/weekend.js', ...args], {
@@ -101,6 +134,39 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
     }
   }
 
+  /** Returns the lines of each screen, without those of the student's code and of the task of their step. */
+  async function readScreens(): Promise<Record<string, string[]>> {
+    const screens: Record<string, string[]> = { status: (await weekend('status')).split('\n') };
+    for (const [name, page] of Object.entries(tabs)) {
+      const readLines = async (selector: string): Promise<string[]> =>
+        (await page.locator(selector).allInnerTexts()).flatMap((text) => text.split(/[\n\t]/));
+      const quoted = await readLines('.cm-line, .task-again');
+      screens[name] = (await readLines('body')).filter((line) => !quoted.includes(line));
+    }
+    return screens;
+  }
+
+  /** Expects that no line which is new since `before` matches `blame`. */
+  async function expectNoBlame(before: Record<string, string[]>, blames: RegExp[]): Promise<void> {
+    const added = Object.entries(await readScreens()).flatMap(([name, lines]) =>
+      lines.filter((line) => !before[name]?.includes(line)).map((line) => `${name}: ${line}`),
+    );
+    expect(added.filter((line) => blames.some((blame) => blame.test(line)))).toEqual([]);
+  }
+
+  /** Returns the board's row without its times. */
+  const readRow = async (): Promise<string> =>
+    (await tabs.board.locator('tbody tr').innerText()).replaceAll(/[<\d ]+min\b/g, '');
+
+  /** Returns what a broken file must not cost the student. */
+  const readPosition = async (): Promise<object> => ({
+    address: new URL(tabs.playground.url()).hash,
+    run: await tabs.playground.locator('.time-now, .run-caption, .log-table').allTextContents(),
+    step: await tabs.stage.locator('.stage-line').allInnerTexts(),
+    nextStep: await tabs.home.locator('.start .primary').getAttribute('href'),
+    row: await readRow(),
+  });
+
   const readStanding = (): Promise<GradeStanding> =>
     tabs.home.evaluate(async () => (await (await fetch('/api/grade/election')).json()) as GradeStanding);
 
@@ -116,11 +182,19 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
     for (let i = 0; i < actions; i++) await page.locator('.finish form [aria-disabled=false]').click();
   }
 
+  /** Expects that the ending of stage 03 offers its start, and does not show the killed leader of its last run. */
+  async function expectNewSimulation(): Promise<void> {
+    await tabs.simulation.getByRole('button', { name: 'Start the five nodes' }).waitFor();
+    expect(await tabs.simulation.locator('.node.down, .node.leader').count()).toBe(0);
+  }
+
   /** Finishes the stage, and waits until the tabs show their ✔. */
   async function finish(): Promise<void> {
+    if (written === finished) return;
     await save(finished);
     await tabs.stage.goto(urlOf(pages.stage[0]));
     await play(tabs.simulation, 2);
+    await tabs.playground.locator('.playground:not(:has([role=alert])) .node.down').waitFor();
     await tabs.stage.locator('.scene-place header', { hasText: '✔' }).waitFor();
     for (const page of [tabs.home, tabs.simulation, tabs.board])
       await expect.poll(() => readTicks(page), waiting).not.toEqual([]);
@@ -161,6 +235,7 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
       stage: await openTab(pages.stage[0]),
       ending: await openTab(pages.ending[0]),
       simulation: await openTab('#/finish/election'),
+      playground: await openTab(playground),
       board: await openTab(boardLink),
     };
     await play(tabs.ending, 4);
@@ -174,7 +249,7 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
     await whole?.stop();
   });
 
-  test.for(Object.entries(changes))('after a save with %s', async ([, files]) => {
+  test.for(Object.entries(changes))('after a save with %s', async ([change, files]) => {
     await finish();
     // The nodes have kept the finished files, so their result counts again.
     await expect.poll(() => readTicks(tabs.ending), waiting).not.toEqual([]);
@@ -184,6 +259,8 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
       return text.includes('grading …') ? ['grading'] : ticksIn(text);
     };
     await expect.poll(readWatch, waiting).toContainEqual(expect.stringContaining('✔'));
+    const position = await readPosition();
+    const screens = await readScreens();
 
     await save(files);
     await expect.poll(readWatch, waiting).toEqual([]);
@@ -191,6 +268,16 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
     const status = await weekend('status');
     expect([status.includes('03 · '), ticksIn(status)]).toEqual([true, []]);
     await expectNoTickInNewTabs(['home', 'stage', 'ending']);
+
+    await tabs.playground.reload();
+    await tabs.playground.locator('.playground').waitFor();
+    await expectNewSimulation();
+    for (const page of loadable.includes(change) ? [] : [tabs.playground, tabs.simulation])
+      expect(await page.locator('.notices [role=alert]').innerText()).toMatch(/^Your election\.ts/);
+    await expectNoBlame(screens, falseBlames[change]);
+
+    await finish();
+    await expect.poll(readPosition, waiting).toEqual(position);
   });
 
   test.for([
@@ -203,14 +290,16 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
     await expectNoTick(ofWorkbench);
     expect(await tabs.stage.locator('.step-list a:not(.further)').allTextContents()).toEqual(Array(6).fill('?'));
 
+    const seenTicks = await Promise.all([tabs.simulation, tabs.ending].map(recordTicks));
     write(changes[change]);
     await weekend('grade', 'election');
     await restartWorkbench();
     await tabs.stage.locator(result).first().waitFor();
     await tabs.home.getByText('not connected').first().waitFor({ state: 'detached' });
-    await tabs.simulation.getByRole('button', { name: 'Start the five nodes' }).waitFor();
+    await expectNewSimulation();
     await expectNoTick(tabs);
     await expectNoTickInNewTabs(['home', 'stage']);
+    for (const read of seenTicks) expect(await read()).toEqual([]);
   });
 
   test('the board follows `grade`, and raises an alarm only for a graded file', async () => {
@@ -224,12 +313,31 @@ describe('no ✔ belongs to earlier files', { tags: ['browser', 'tmux', 'release
     await expectRow(finished, ['election'], /✔/);
     await expectRow(changes['wrong logic'], ['election', '--milestone', 'majority'], /\? 6\/6/);
     expect(await row.locator('.problem, .untestable').count()).toBe(0);
-    await expectRow(changes['a syntax error'], ['election'], /does not load.*\? 6\/6/s);
+    await expectRow(changes['a syntax error'], ['election'], /03 cannot be tested.*\? 6\/6/s);
 
     whole.save('consistency', () => `${workspacePaths.originalStub(findStage('consistency'))}\nexport const a = 1;`);
     await expectRow(changes['a syntax error'], ['consistency'], /02 · .*03 cannot be tested.*\? 6\/6/s);
     await expectRow(finished, ['consistency'], /^(?!.*cannot).*\? 6\/6/s);
     await expectRow(finished, ['election'], /✔/);
     await expectRow(changes['no file'], ['election'], /^[^✔]*$/);
+  });
+
+  test('the board keeps a student in stage 02 while their finished stage 01 has a syntax error', async () => {
+    async function gradeStage(name: string, step: number, mistake = ''): Promise<void> {
+      whole.save(name, () => readFileSync(checkpointFile(findStage(name), step), 'utf8') + mistake);
+      await weekend('grade', name);
+    }
+    write(finished);
+    await weekend('grade', 'election');
+    await gradeStage('concurrency', 2);
+    await gradeStage('consistency', 1);
+    await expect.poll(readRow, waiting).toMatch(/02 · .*Step 2/s);
+    const before = await readRow();
+
+    await gradeStage('concurrency', 2, '}');
+    await expect.poll(readRow, waiting).not.toBe(before);
+    expect(await readRow()).toMatch(/02 · .*Step 2.*01 cannot be tested/s);
+    await gradeStage('concurrency', 2);
+    await expect.poll(readRow, waiting).toBe(before);
   });
 });
