@@ -1,6 +1,6 @@
 /** Chooses the expressions whose values the instrumented copy records: what each statement uses, and what it produces. */
 import type { AnyNode, AssignmentExpression, CallExpression, UpdateExpression, VariableDeclarator } from 'acorn';
-import { fullAncestor } from 'acorn-walk';
+import { findNodeAt, fullAncestor } from 'acorn-walk';
 import { Probes } from './probes.ts';
 import * as syntax from './syntax.ts';
 
@@ -78,6 +78,8 @@ function watchVariables(probes: Probes, declarator: VariableDeclarator): void {
 function watchChange(probes: Probes, node: AssignmentExpression | UpdateExpression): void {
   if (node.type === 'UpdateExpression') return void probes.watchPath(node, node.argument, 'after');
   if (node.operator === '=' && (node.right.type === 'ObjectExpression' || syntax.isLiteral(node.right))) return;
-  const isRead = probes.watchPath(node, node.left, 'after');
+  // After `list[i] = ++i`, `list[i]` is another item.
+  const mayMoveTarget = findNodeAt(node.right, undefined, undefined, (_, each) => syntax.isChange(each as AnyNode));
+  const isRead = !mayMoveTarget && probes.watchPath(node, node.left, 'after');
   if (!isRead && node.operator === '=') probes.watch(node, 'assigns');
 }

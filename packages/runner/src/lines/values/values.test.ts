@@ -95,6 +95,11 @@ test.each([
     ['3 s.n1 = 7'],
   ],
   [
+    'what an assignment stores, also if it changes the index',
+    'function f() { | let j = 0; const list = [5, 6]; | list[j] = ++j; }',
+    ['3 assigns 1'],
+  ],
+  [
     'the spaces of a string, also in the code',
     'function f() { | if ("a  b".trim() > "") return; }',
     ['2 "a  b".trim() = "a  b" → the condition is true'],
