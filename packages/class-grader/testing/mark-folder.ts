@@ -3,7 +3,8 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { SubmissionGrader } from '../src/graders.ts';
 import { type MarkedClass, markClass } from '../src/marking/mark-class.ts';
-import { type MarkingOptions, planRun } from '../src/marking/plan.ts';
+import type { MarkingOptions } from '../src/marking/plan.ts';
+import { planRun } from '../src/marking/plan-run.ts';
 import { readFilesBelow } from '../src/swarm/swarm-job.ts';
 import { gradeWithPoints } from './grades.ts';
 

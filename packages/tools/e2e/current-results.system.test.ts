@@ -48,7 +48,7 @@ const otherFile = /\b(?!election|helper)[\w-]+\.ts\b/i;
 const anyStep = /\bstep \d/i;
 
 /** What no new line may name. Without work in stage 03, the student is at the start, so the screens offer the first step of stage 01. */
-const falseBlames: Record<string, RegExp[]> = {
+const falseBlames = {
   'wrong logic': [neighbours, otherFile],
   'a syntax error': [neighbours, otherFile, anyStep],
   'an endless loop': [neighbours, otherFile, anyStep],
@@ -274,7 +274,7 @@ describe('a broken file misleads on no screen', { tags: ['browser', 'tmux', 'rel
     await expectNewSimulation();
     for (const page of loadable.includes(change) ? [] : [tabs.playground, tabs.simulation])
       expect(await page.locator('.notices [role=alert]').innerText()).toMatch(/^Your election\.ts/);
-    await expectNoBlame(screens, falseBlames[change]);
+    await expectNoBlame(screens, falseBlames[change as keyof typeof changes]);
 
     await finish();
     await expect.poll(readPosition, waiting).toEqual(position);

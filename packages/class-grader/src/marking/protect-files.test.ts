@@ -2,7 +2,7 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
-import { planRun } from './plan.ts';
+import { planRun } from './plan-run.ts';
 import { protectFiles } from './protect-files.ts';
 
 const inputs = {

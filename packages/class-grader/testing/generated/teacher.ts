@@ -111,7 +111,7 @@ export class Teacher {
   }
 }
 
-export const rowOf = (table: string[][], { number }: Student): string[] | undefined =>
+const rowOf = (table: string[][], { number }: Student): string[] | undefined =>
   table.find((row) => row.includes(number));
 
 /** Returns `undefined` if the table has no row for the student. */

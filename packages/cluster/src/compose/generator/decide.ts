@@ -76,7 +76,7 @@ export function decide(options: GeneratorOptions, facts: Facts): Decision {
 
 function draftCompose(options: GeneratorOptions, facts: ComposeFacts): Draft {
   const { earlier, project, hasKey } = facts;
-  refuseOtherComposeStore(facts);
+  refuseOtherComposeStore(facts.handInStore, facts);
 
   const folder = dirname(options.output);
   const { subnet, warnings } = chooseSubnet(options, earlier?.subnet, facts.networks);

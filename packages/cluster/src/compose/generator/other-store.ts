@@ -17,8 +17,7 @@ import { findNodesWithVolume } from '../first-voters.ts';
 import { type GeneratedFile, parseGeneratedFile, settingsKey } from '../generated-file.ts';
 import { removalCommand, volumesBeyond } from '../leftover-volumes.ts';
 import type { GeneratorOptions } from '../options.ts';
-import type { EarlierFile } from '../project-name.ts';
-import type { ComposeFacts } from './read-facts.ts';
+import type { EarlierFile, Project } from '../project-name.ts';
 
 /** What is known about the volumes that a new hand-in would get. `origin` is the name of the hand-in. */
 export type HandInStore =
@@ -49,7 +48,10 @@ export async function readHandInStore(
   return { kind: 'listed', origin, nodes: await findNodesWithVolume(docker, project) };
 }
 
-export function refuseOtherComposeStore({ handInStore: store, earlier, project, hasKey }: ComposeFacts): void {
+export function refuseOtherComposeStore(
+  store: HandInStore,
+  { earlier, project, hasKey }: { earlier: EarlierFile | undefined; project: Project; hasKey: boolean },
+): void {
   if (store.kind === 'no-new-hand-in') return;
   const { origin } = store;
   if (store.kind === 'shared')
