@@ -79,7 +79,7 @@ test('a large class shows its progress, and the last screen has the counts, the 
       .match(/.{1,80}|^$/gm)
       ?.slice(-24)
       .join('\n'),
-  ).toMatch(/Submissions: 100\n.*your action: 100\n {2}No grade \(100\): s100; [^\n]*…\n.*these files:/s);
+  ).toMatch(/Submissions: 100\n.*your action: 100\n {2}No grade: 100\n.*these files:/s);
   expect(stdout.trim().split('\n').at(-3)).toBe(`  ${folder}-graded/class.html`);
 });
 

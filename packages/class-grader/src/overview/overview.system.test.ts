@@ -39,7 +39,13 @@ test('each student who needs action counts once, and a low or settled grade need
   for (const [, id] of page.matchAll(/href="#(.*?)"/g)) expect(page).toContain(`id="${id}"`);
   expect(lastScreen(counted, [])).toContain('your action: 8\n  No grade: 3\n');
   const terminal = [classTable(counted), ...formatForTerminal(counted), lastScreen(counted, [])].join('\n');
-  expect(terminal.match(/partly|cannot open/g)).toEqual(['partly', 'cannot open', 'partly', 'cannot open']);
+  expect(terminal.match(/partly|cannot open/g)).toEqual([
+    'partly',
+    'cannot open',
+    'partly',
+    'cannot open',
+    'cannot open',
+  ]);
 });
 
 test('a first run has no changes, later first grades take one line, and a removed submission needs action only if the roster has no grade', async () => {

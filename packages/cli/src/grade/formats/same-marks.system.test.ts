@@ -81,7 +81,7 @@ test('an unusable file costs only its stage, and a wrong one gets its report and
   const result = await json('grade concurrency election --submission class/wrong --format classroom');
   // The two stages count equally: 8 of 18 points, and none.
   expect(result).toMatchObject({ score: 22, 'max-score': 100 });
-  expect(result.tests[0].output).toMatch(/Expected: .*test: concurrency.ts:\d+.*Write `results.push/s);
+  expect(result.tests[0].output).toMatch(/Expected: .*failure: concurrency.ts:\d+.*Write `results.push/s);
   expect(result.tests.at(-1)).toMatchObject({ passed: false, output: expect.stringContaining('EECS-election.zip') });
 });
 

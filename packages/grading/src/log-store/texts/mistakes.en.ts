@@ -185,7 +185,7 @@ export const mistakes = {
       hint: values.overwritten
         ? 'Does `open` count every record, so that the next save gets the first free key?'
         : `${values.topic === 'empty' ? '' : `${compareRecords} `}${hint}`,
-      suspect: /^(order|busy|copy|reused|result|closed)$/.test(values.topic) ? 'save' : 'open',
+      suspect: /^(order|busy|copy|reused|closed)$/.test(values.topic) ? 'save' : 'open',
     };
   },
   'opened-data-changed': ({ path, found, expected }: Difference) => ({

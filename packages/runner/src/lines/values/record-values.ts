@@ -23,7 +23,7 @@ export interface ValueLog {
 }
 
 export interface ValueRequest {
-  /** The maximum number of values of each wanted call, by the number of the call. */
+  /** The maximum number of values of each chosen call, by the number of the call. */
   limits: ReadonlyMap<number, number>;
   /** The approximate number of characters for one value. */
   room: number;
@@ -56,7 +56,7 @@ export const logOf = (call: RecordedCall): ValueLog | undefined => logs.get(orig
 interface Module {
   file: string;
   sites: readonly Site[];
-  /** The scope of all code whose values are not wanted. */
+  /** The scope of all code whose values are not recorded. */
   unrecorded?: Scope;
 }
 
