@@ -1,4 +1,5 @@
 /** Tests generated semesters in Moodle. `testing/semester-model.ts` calculates each expected mark without the grader. */
+// @module-tag release
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';
