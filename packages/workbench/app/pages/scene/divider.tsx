@@ -14,6 +14,9 @@ const [comfortableRest, minRest] = [420, 220];
 /** A lower picture scales the labels of a film to less than 70 %. */
 const readableHeight = 215;
 
+/** The bar below the editor that names a call of the failure. The picture of a failure scrolls, so it gives up this room. */
+const callBarHeight = 33;
+
 /** A window that has no room for both a readable film and the code. A narrow window shows them in separate tabs. */
 const lowWindow = '(min-width: 900px) and (max-height: 599px)';
 
@@ -26,15 +29,15 @@ const limit = (height: number): number => Math.round(Math.max(minHeight, Math.mi
 export const isWindowLow = (): boolean => matchMedia(lowWindow).matches;
 
 /** Returns the picture's maximum height: the one that the student has chosen, or else one that leaves enough room for the code. */
-export function usePictureHeight(): number {
+export function usePictureHeight(picture: 'failure' | 'other'): number {
   const windowSize = useSignal({ innerWidth, innerHeight });
   useEffect(() => {
     const onResize = (): object => (windowSize.value = { innerWidth, innerHeight });
     addEventListener('resize', onResize);
     return () => removeEventListener('resize', onResize);
   }, []);
-  const fitting = Math.min(fullHeight, windowSize.value.innerHeight - comfortableRest);
-  return limit(chosenHeight.value || Math.max(fitting, readableHeight));
+  const room = Math.max(windowSize.value.innerHeight - comfortableRest, readableHeight);
+  return limit(chosenHeight.value || Math.min(fullHeight, picture === 'failure' ? room - callBarHeight : room));
 }
 
 export const Divider: FunctionComponent<{ height: number }> = ({ height }) => {
