@@ -25,4 +25,4 @@ export function npm(cwd: string, ...args: string[]): string {
 
 /** Packs a folder and returns the path of the archive. */
 export const npmPack = (folder: string, into: string): string =>
-  join(into, npm(folder, 'pack', '--loglevel=error', '--pack-destination', into));
+  join(into, npm(folder, 'pack', '--loglevel=error', '--foreground-scripts=false', '--pack-destination', into));
