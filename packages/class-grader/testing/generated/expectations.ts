@@ -27,14 +27,16 @@ function expectGrade(given: Class, student: Student, outcome: Outcome, { stages,
   const isTrue =
     isGrade(findShownCell(given, student, outcome, cell), grade) ||
     (cell === unchanged && isGrade(findRoundedGrade(student, outcome, title), grade));
+  const isBlank = grade === undefined || (!isTrue && unclear?.has(student.id));
   if (handGrade !== '') assert.ok(cell === unchanged || cell?.replace(/\.0+$/, '') === handGrade, context);
-  else if (grade === undefined || (!isTrue && unclear?.has(student.id))) {
+  else if (isBlank) {
     assert.equal(cell, unchanged, context);
     assert.match(about, /No grade|without a submission/, `the blank is not listed: ${context}`);
   } else assert.ok(isTrue, context);
   if (!given.system.startsWith('moodle')) return;
   assert.doesNotMatch(table[0]?.join() ?? '', /comments/, 'the upload would replace the comments');
-  if (student.isDraft && student.channel === 'system' && grade !== undefined && !isOverridden)
+  // A student without a grade is listed with the open question, and the run that gives the grade lists the draft.
+  if (student.isDraft && student.channel === 'system' && !isBlank && !isOverridden)
     assert.match(about, /draft/, `the draft is not listed: ${context}`);
 }
 
