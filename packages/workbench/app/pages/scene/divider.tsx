@@ -29,7 +29,7 @@ const limit = (height: number): number => Math.round(Math.max(minHeight, Math.mi
 export const isWindowLow = (): boolean => matchMedia(lowWindow).matches;
 
 /** Returns the picture's maximum height: the one that the student has chosen, or else one that leaves enough room for the code. */
-export function usePictureHeight(picture: 'failure' | 'other'): number {
+export function usePictureHeight(showsFailure: boolean): number {
   const windowSize = useSignal({ innerWidth, innerHeight });
   useEffect(() => {
     const onResize = (): object => (windowSize.value = { innerWidth, innerHeight });
@@ -37,7 +37,7 @@ export function usePictureHeight(picture: 'failure' | 'other'): number {
     return () => removeEventListener('resize', onResize);
   }, []);
   const room = Math.max(windowSize.value.innerHeight - comfortableRest, readableHeight);
-  return limit(chosenHeight.value || Math.min(fullHeight, picture === 'failure' ? room - callBarHeight : room));
+  return limit(chosenHeight.value || Math.min(fullHeight, showsFailure ? room - callBarHeight : room));
 }
 
 export const Divider: FunctionComponent<{ height: number }> = ({ height }) => {
