@@ -12,8 +12,8 @@ export interface Slip {
   step: number;
   /** The stage, the step and the change. */
   name: string;
-  /** The changed line of the step's checkpoint, from 1. */
-  line: number;
+  /** The lines of the step's checkpoint, from 1, of which a report must show one. See `listLinesToShow`. */
+  linesToShow: number[];
   edit: Edit;
   /** The same change in the last checkpoint. Missing if a later step replaces the line. */
   finalEdit?: Edit;
@@ -40,11 +40,19 @@ function slipsOfStage(stage: Stage): Slip[] {
         const finalLine = kept.get(line);
         const shift = finalLine && codeStart(final, finalLine) - codeStart(text, line);
         const name = `${stage.number} ${id}`;
-        const slip = { stage, step: index + 1, name, line, edit };
+        const slip = { stage, step: index + 1, name, linesToShow: listLinesToShow(text, line, edit), edit };
         if (shift === undefined) return slip;
         return { ...slip, finalEdit: { ...edit, start: edit.start + shift, end: edit.end + shift } };
       });
   });
+}
+
+/** Returns the changed line. For a deleted line, the lines beside it count too. A report shows no comments, so they are skipped. */
+function listLinesToShow(text: string, line: number, edit: Edit): number[] {
+  if (edit.text !== '') return [line];
+  const lines = text.split('\n').flatMap((each, index) => (each.trimStart().startsWith('//') ? [] : [index + 1]));
+  const index = lines.indexOf(line);
+  return lines.slice(index - 1, index + 2);
 }
 
 const isOneLine = (text: string, edit: Edit): boolean =>
