@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: npm start
       - run: npx weekend site _site
       - uses: actions/upload-pages-artifact@v5

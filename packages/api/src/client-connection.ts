@@ -44,7 +44,7 @@ export class ClientConnection {
     this.#options = options;
     this.#programReads = new ProgramReads(socket, options.readers);
     socket.setNoDelay(true).setKeepAlive(true, 10_000).setTimeout(0);
-    socket.on('data', (chunk) => this.read(chunk));
+    socket.on('data', (chunk: Buffer) => this.read(chunk));
     socket.on('drain', () => this.#onDrain());
     socket.on('close', () => {
       clearTimeout(this.#slowReaderTimer);

@@ -1,18 +1,12 @@
-// Runs `npm run test:nodes`: checks that equal seeds produce equal output on the oldest and the newest supported Node. Runs the
-// same grades with each version and compares the output. Downloads both versions, because a normal installation does not
-// contain them. Each version must also start the sandbox of `class grade`.
+// Runs `npm run test:nodes`: checks that equal seeds produce equal output on the oldest supported Node and on the one in
+// node_modules. Each version must also start the sandbox of `class grade`.
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { nodeAlong } from '../../cli/bootstrap/node-along.js';
 import { root } from '../../cli/bootstrap/places.js';
 import { formatSkipped } from '../src/test-run/results.ts';
-import { bringNode } from './bring-node.js';
-
-/**
- * The oldest and the newest supported version of Node. Both must produce the same grades as the Node in node_modules.
- */
-const versions = ['22.23.2', '26.10.0'];
+import { bringOldestNode, oldestVersion } from './bring-node.js';
 
 const account = join(root, 'packages', 'tools', 'src', 'node-versions', 'compare-node-versions.ts');
 const sandbox = join(root, 'packages', 'class-grader', 'testing', 'start-sandbox-main.ts');
@@ -31,18 +25,15 @@ const firstDifference = (one, other) => {
   return `line ${at + 1}:\n  ${one.split('\n')[at]?.slice(0, 300)}\n  ${lines[at]?.slice(0, 300)}`;
 };
 
-const brought = versions.map((version) => ({ version, node: bringNode(version) }));
-const oursComes = accountOf(nodeAlong() ?? process.execPath);
-const theirsCome = brought.map(({ node }) => node && accountOf(node));
+const oldest = bringOldestNode();
+const [ours, theirs] = await Promise.all([accountOf(nodeAlong()), oldest && accountOf(oldest)]);
 
-const ours = await oursComes;
-for (const [i, { version }] of brought.entries()) {
-  const theirs = await theirsCome[i];
-  if (theirs === undefined)
-    console.log(formatSkipped(`Node ${version} cannot be downloaded. Check the connection to the package registry`));
-  else if (theirs === ours) console.log(`Node ${version} produces the same ${ours.length} bytes.`);
-  else {
-    console.log(`Node ${version} produces different bytes, starting with ${firstDifference(ours, theirs)}`);
-    process.exitCode = 1;
-  }
+if (theirs === undefined)
+  console.log(
+    formatSkipped(`Node ${oldestVersion} cannot be downloaded. Check the connection to the package registry`),
+  );
+else if (theirs === ours) console.log(`Node ${oldestVersion} produces the same ${ours.length} bytes.`);
+else {
+  console.log(`Node ${oldestVersion} produces different bytes, starting with ${firstDifference(ours, theirs)}`);
+  process.exitCode = 1;
 }

@@ -1,5 +1,5 @@
 // Starts the program of an npm script: `run.js FILE.ts …` or `run.js TOOL …`. Installs the packages first if necessary, and uses the
-// repository's own Node, so that every script works in a new clone with Node 20.
+// repository's own Node, so that every script works in a new clone.
 import { delimiter, dirname, join } from 'node:path';
 import { nodeAlong } from '../../cli/bootstrap/node-along.js';
 import { modules, root } from '../../cli/bootstrap/places.js';

@@ -1,6 +1,6 @@
 /** Tests our gRPC client against Node's HTTP/2 server, which implements the full protocol. */
 import { once } from 'node:events';
-import { createServer } from 'node:http2';
+import { createServer, type ServerHttp2Stream } from 'node:http2';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
@@ -9,7 +9,7 @@ import { GrpcConnection, lengthPrefixed } from './grpc.ts';
 /** Starts a server that returns each request as its response, and refuses requests to /refuse. */
 async function startEchoServer(): Promise<GrpcConnection> {
   const server = createServer();
-  server.on('stream', async (stream, headers) => {
+  server.on('stream', async (stream: ServerHttp2Stream, headers) => {
     const sent = await buffer(stream);
     const isGrpc = headers['content-type'] === 'application/grpc' && headers.te === 'trailers';
     if (headers[':path'] === '/refuse' || !isGrpc) {

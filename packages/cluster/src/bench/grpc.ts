@@ -36,7 +36,7 @@ export class GrpcConnection {
   private constructor(socket: Socket, host: string) {
     this.#socket = socket;
     this.#host = host;
-    socket.on('data', (bytes) => this.#read(bytes));
+    socket.on('data', (bytes: Buffer) => this.#read(bytes));
     // Every error is followed by `close`, which fails the pending calls.
     socket.on('error', () => {});
     socket.on('close', () => this.#onClose());

@@ -51,7 +51,7 @@ class Thread implements JobRunner {
       resourceLimits: { maxOldGenerationSizeMb: 128 },
     });
     this.#worker.on('message', (report: ThreadResponse) => this.#hear(report));
-    this.#worker.on('error', (error) => this.#end(this.#isReady ? new StageError(error) : error));
+    this.#worker.on('error', (error: Error) => this.#end(this.#isReady ? new StageError(error) : error));
     this.#worker.on('exit', () => this.#end(this.#isReady ? failure('thread-ended') : new Error(neverStarted)));
     this.ready = this.#next();
   }

@@ -54,7 +54,7 @@ test('a stream that is not read is closed before it uses much memory, and does n
   for (let count = 1; count <= 10_000; count++) {
     change(count);
     mostUnread = Math.max(mostUnread, slow.writableLength);
-    last = String(quick.read());
+    while (quick.readableLength > 0) last = String(quick.read());
   }
   expect(slow.destroyed).toBe(true);
   expect(mostUnread).toBeLessThanOrEqual(64 * 1024);

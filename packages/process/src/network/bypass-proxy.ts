@@ -11,9 +11,6 @@ export function bypassProxy(hosts: readonly string[] = ['127.0.0.1', 'localhost'
   env.NO_PROXY = env.no_proxy;
   const http = process.getBuiltinModule('node:http');
   const options = Reflect.get(http.globalAgent, 'options');
-  // Without NODE_USE_ENV_PROXY, the next lines would turn the proxy on.
-  if (!options.proxyEnv) return;
-  // This function exists since Node.js 24.14 and 25.4. Before, `fetch` notices the new variables, but `http` needs a new agent.
-  if (http.setGlobalProxyFromEnv) http.setGlobalProxyFromEnv();
-  else http.globalAgent = new http.Agent({ ...options, proxyEnv: env });
+  // Without NODE_USE_ENV_PROXY, the next line would turn the proxy on.
+  if (options.proxyEnv) http.setGlobalProxyFromEnv();
 }

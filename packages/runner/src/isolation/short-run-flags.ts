@@ -1,6 +1,6 @@
 /**
  * The flags of V8 for a process that runs for a few seconds. By default, V8 spends a third of a grade's processor time on optimizing
- * code. Node.js refuses to start with an unknown flag, so versions after the newest one in `npm run test:nodes` get none.
+ * code. Node.js refuses to start with an unknown flag, so major versions after the tested one get none.
  */
 export const shortRunFlags: readonly string[] =
   Number.parseInt(process.versions.node, 10) > 26

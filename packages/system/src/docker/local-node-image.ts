@@ -1,25 +1,8 @@
 /** Collects this machine's Node.js and the libraries that it needs, to create a base image. Works only on Linux. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { dirname, isAbsolute, join } from 'node:path';
-import { root } from '../paths.ts';
 import type { Item } from './archive.ts';
-
-export interface LocalNode {
-  file: string;
-  version: string;
-}
-
-/**
- * Returns the Node.js that runs this program. If its version is too old, returns the one that is installed with the repository.
- */
-export function findLocalNode(): LocalNode {
-  const runsTypeScript = Number(process.versions.node.split('.')[0]) >= 24;
-  if (runsTypeScript) return { file: process.execPath, version: process.versions.node };
-  const file = join(root, 'node_modules', `node-${process.platform}-${process.arch}`, 'bin', 'node');
-  if (!existsSync(file)) return { file: process.execPath, version: process.versions.node };
-  return { file, version: execFileSync(file, ['--version'], { encoding: 'utf8' }).trim().slice(1) };
-}
 
 /** Returns the files of a minimal system for this Node.js, with the user `node` as in the official image. */
 export const localNodeFiles = (node: string): Item[] => [

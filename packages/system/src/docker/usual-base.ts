@@ -1,2 +1,2 @@
 /** The default base image of the nodes and of the grader. */
-export const usualBase = 'node:24-slim';
+export const usualBase = 'node:26-slim';

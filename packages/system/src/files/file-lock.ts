@@ -3,7 +3,7 @@
  * Node has no API for such locks, so the file is an empty SQLite database. On a file system without locks, locking always succeeds.
  */
 import { existsSync, writeFileSync } from 'node:fs';
-import type { DatabaseSync, DatabaseSyncOptions } from 'node:sqlite';
+import { DatabaseSync } from 'node:sqlite';
 
 /** SQLite's error codes. */
 const busy = 5;
@@ -15,7 +15,7 @@ const heldLocks = new Set<DatabaseSync>();
 /** Returns the function that releases the lock, or `undefined` if the file is still locked after `waitMs`. */
 export function tryLock(file: string, waitMs = 20): (() => void) | undefined {
   if (!existsSync(file)) writeFileSync(file, '', { mode: 0o600, flag: 'a' });
-  const database = openDatabase(file, { timeout: waitMs });
+  const database = new DatabaseSync(file, { timeout: waitMs });
   const release = (): void => {
     heldLocks.delete(database);
     database.close();
@@ -36,7 +36,7 @@ export function tryLock(file: string, waitMs = 20): (() => void) | undefined {
 export function isLocked(file: string): boolean {
   let database: DatabaseSync | undefined;
   try {
-    database = openDatabase(file, { readOnly: true });
+    database = new DatabaseSync(file, { readOnly: true });
     database.exec('PRAGMA schema_version');
     return false;
   } catch (error) {
@@ -44,15 +44,6 @@ export function isLocked(file: string): boolean {
   } finally {
     database?.close();
   }
-}
-
-/** Opens the file without the warning of early Node 24 versions that SQLite is experimental. */
-function openDatabase(file: string, options: DatabaseSyncOptions): DatabaseSync {
-  const { emitWarning } = process;
-  process.emitWarning = () => {};
-  const sqlite = process.getBuiltinModule('node:sqlite');
-  process.emitWarning = emitWarning;
-  return new sqlite.DatabaseSync(file, options);
 }
 
 const codeOf = (error: unknown): number | undefined => (error as { errcode?: number }).errcode;

@@ -1,4 +1,4 @@
-/** Builds a package for other programs: one JavaScript file for Node 20 and later, and its types. */
+/** Builds a package for other programs: one JavaScript file for Node 26 and later, and its types. */
 import { execFileSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -18,7 +18,7 @@ export async function buildLibrary(name: string, folder: string): Promise<void> 
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20',
+    target: 'node26',
     logLevel: 'warning',
   });
   writeTypes(name, folder);
@@ -34,7 +34,7 @@ const manifestOf = (name: string): object => ({
   license: 'MIT',
   type: 'module',
   exports: { '.': { types: `./types/${name}/src/index.d.ts`, default: './index.js' } },
-  engines: { node: '>=20' },
+  engines: { node: '>=26' },
 });
 
 /** Writes the type declarations. Includes types from other packages of this repository, because those are not published. */
@@ -43,9 +43,8 @@ function writeTypes(name: string, folder: string): void {
   mkdirSync(types);
   const config = join(folder, 'tsconfig.json');
   const options = {
-    target: 'ES2023',
-    // Node 20 does not support the functions of later versions of JavaScript.
-    lib: ['ES2023'],
+    target: 'ES2025',
+    lib: ['ES2025'],
     types: ['node'],
     typeRoots: [join(root, 'node_modules/@types')],
     module: 'esnext',

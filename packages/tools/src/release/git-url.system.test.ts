@@ -28,7 +28,9 @@ beforeAll(() => {
   );
 }, 600_000);
 
-test('the first example of each README runs on Node 20, 22 and 24', { timeout: 300_000 }, async () => {
+test('the first example of each README runs on the oldest supported Node and on ours', {
+  timeout: 300_000,
+}, async () => {
   await runReadmeExamples(project, 'raft-weekend');
 });
 

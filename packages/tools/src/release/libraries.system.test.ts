@@ -13,7 +13,9 @@ import { npm, npmPack } from './npm.ts';
 const temp = mkdtempSync(join(tmpdir(), 'weekend-libraries-'));
 afterAll(() => rmSync(temp, { recursive: true, force: true }));
 
-test('the first example of each README runs on Node 20, 22 and 24', { timeout: 300_000 }, async () => {
+test('the first example of each README runs on the oldest supported Node and on ours', {
+  timeout: 300_000,
+}, async () => {
   const archives: string[] = [];
   for (const name of ['checkers', 'client']) {
     await buildLibrary(name, join(temp, name));

@@ -42,7 +42,7 @@ function add(addition: Addition): void {
 }
 
 /**
- * Finds a base image for `docker compose up --build` and saves its name in the environment file if node:24-slim is not
+ * Finds a base image for `docker compose up --build` and saves its name in the environment file if node:26-slim is not
  * available. Returns the messages about this.
  */
 export async function ensureBase(docker: Docker, output: string): Promise<string[]> {

@@ -13,7 +13,7 @@ test('every built-in object that a stage can reach is frozen', () => {
     const names = vm.runInNewContext('Object.getOwnPropertyNames(globalThis)');
     const samples = [[].keys(), [].keys().drop(1), Iterator.from({ next() {} }), ''[Symbol.iterator](), ''.matchAll(/a/g),
       new Map().values(), new Set().values(), function* () {}, async function () {}, async function* () {}];
-    const globals = names.filter((name) => !['globalThis', 'console', 'Proxy'].includes(name));
+    const globals = names.filter((name) => !['globalThis', 'console', 'Proxy', 'Temporal'].includes(name));
     const all = new Set([...globals.map((name) => globalThis[name]), ...samples.map(Object.getPrototypeOf), ({}).toString]);
     for (const each of all) {
       if (Object(each) !== each) continue;
@@ -28,4 +28,9 @@ test('every built-in object that a stage can reach is frozen', () => {
 test('an object can still override inherited fields', () => {
   const code = `console.log(Object.assign(new TypeError(), { name: 'a' }).name, Object.assign({}, { constructor: 1 }).constructor)`;
   expect(runRestricted(code)).toBe('a 1');
+});
+
+test('a stage cannot read the real clock through Temporal, but can still calculate with Date', () => {
+  const code = `try { Temporal.Now.instant(); } catch (error) { console.log(error.message); } console.log(Date.UTC(1970, 0, 2))`;
+  expect(runRestricted(code)).toMatch(/Temporal\.Now.*world\.now.*\n86400000$/s);
 });

@@ -22,7 +22,7 @@ export function freezeIntrinsics(globalNames: readonly string[]): void {
 
 /** Returns the prototypes that no global refers to. */
 function unnamedPrototypes(): unknown[] {
-  const wrapped = Reflect.get(globalThis, 'Iterator').from({ next: () => ({ done: true }) });
+  const wrapped = Reflect.get(globalThis, 'Iterator').from({ next: () => ({ done: true, value: undefined }) });
   const iterators = [[].values(), ''[Symbol.iterator](), new Map().keys(), new Set().keys(), ''.matchAll(/a/g)];
   const functions = [function* () {}, async () => {}, async function* () {}];
   return [wrapped, wrapped.map(String), ...iterators, ...functions].map(Object.getPrototypeOf);

@@ -34,6 +34,8 @@ export function removeGlobals(language: readonly string[], output: Output): void
   }
   replace('console', printing(output));
   replace('Date', createJumpingDate());
+  // `Temporal.Now` reads the real clock, so the points of a file could vary.
+  replace('Temporal', substitute('Temporal'));
   // A proxy could return different values each time, and cannot be recognised.
   replace('Proxy', substitute('Proxy'));
   // The grader uses the standard objects too, so they must not be replaced.

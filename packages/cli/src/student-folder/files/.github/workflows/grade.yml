@@ -15,7 +15,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: npm start
       # A new checkout has no earlier grade, so the grader cannot see which step you have edited. --report shows its failure anyway.
       - name: Grade
