@@ -63,7 +63,7 @@ class CompactingLog implements CompactedLog {
     this.#isClosed = true;
     // Waits for the current move of the log. A save that waited for it can then start another move, so this is a loop. It ends
     // because a failed move stays in `#move`.
-    for (let last: Promise<void> | undefined; this.#move !== last; ) {
+    for (let last: Promise<void> | undefined; this.#move !== last;) {
       last = this.#move;
       await last?.catch(() => {});
     }

@@ -19,7 +19,7 @@ export function* splitSave(changes: Changes<Saved>): Generator<Changes<Saved>> {
   for (const [field, list] of lists) first[field] = list.slice(0, ends.get(field));
   yield first;
   for (const [field, list] of lists)
-    for (let from = ends.get(field) ?? 0; from < list.length; ) {
+    for (let from = ends.get(field) ?? 0; from < list.length;) {
       const end = partEnd(list, from);
       yield { [field]: { from, items: list.slice(from, end) } };
       from = end;

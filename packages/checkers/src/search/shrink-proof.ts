@@ -94,7 +94,7 @@ function findRoughProof(
 function shrink(part: Part, { isIllegal, hasBudget, without }: Shrinker): Part {
   let core = part;
   for (let size = half(part.required.length); ; size = half(size)) {
-    for (let start = 0; start < core.required.length; ) {
+    for (let start = 0; start < core.required.length;) {
       if (!hasBudget()) return core;
       const smaller = without(core, core.required.slice(start, start + size));
       if (isIllegal(smaller)) core = smaller;

@@ -156,7 +156,7 @@ export class DependencyGraph {
     const leave = (node: number, above: number | undefined): void => {
       if (above !== undefined) low[above] = Math.min(low[above] as number, low[node] as number);
       if (low[node] !== order[node]) return;
-      for (let member = -1; member !== node; ) {
+      for (let member = -1; member !== node;) {
         member = open.pop() as number;
         component[member] = node;
       }
@@ -205,7 +205,7 @@ function pathTo(
   previousSteps: ReadonlyMap<State, { readonly edge: Edge; readonly before: State }>,
 ): Edge[] {
   const path: Edge[] = [];
-  for (let state = end; state !== start || path.length === 0; ) {
+  for (let state = end; state !== start || path.length === 0;) {
     const { edge, before } = previousSteps.get(state) as { edge: Edge; before: number };
     path.unshift(edge);
     state = before;

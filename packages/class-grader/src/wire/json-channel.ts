@@ -45,7 +45,7 @@ export class JsonChannel {
     }
     const bytes = this.#outputBuffer.write(text, headerBytes);
     this.#outputBuffer.writeUInt32BE(bytes);
-    for (let sentBytes = 0; sentBytes < bytes + headerBytes; ) {
+    for (let sentBytes = 0; sentBytes < bytes + headerBytes;) {
       const written = transfer(() =>
         writeSync(this.#to, this.#outputBuffer, sentBytes, bytes + headerBytes - sentBytes),
       );

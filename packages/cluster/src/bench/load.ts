@@ -23,7 +23,7 @@ export async function measureRate({ inFlight, measured, warmUp, sendRequest }: L
   const startTime = performance.now() + warmUp;
   const end = startTime + measured;
   const sendRequests = async (): Promise<void> => {
-    for (let sent = performance.now(); sent < end; ) {
+    for (let sent = performance.now(); sent < end;) {
       await sendRequest(turn++);
       const finishedAt = performance.now();
       if (finishedAt >= startTime && finishedAt < end) durations.push(finishedAt - sent);

@@ -48,7 +48,7 @@ async function simplify(run: Run, lineup: Lineup, failed: FailedRun): Promise<Fa
 /** Removes groups of faults or steps, and then single ones, until the problem needs each remaining one. */
 async function removeFaults(run: Run, lineup: Lineup, failed: FailedRun, list: 'faults' | 'steps'): Promise<FailedRun> {
   let best = failed;
-  for (let size = best.plan[list].length; size > 0; ) {
+  for (let size = best.plan[list].length; size > 0;) {
     const before = best;
     for (let end = best.plan[list].length; end > 0; end -= size) {
       const plan = { ...best.plan, [list]: best.plan[list].filter((_, i) => i < end - size || i >= end) };

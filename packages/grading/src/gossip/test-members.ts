@@ -120,7 +120,7 @@ export function probesWell(node: Node): Address {
 /** Lets time pass. All members reply to pings, except the silent one. `eachPeriod` is called before each probe. */
 export function timePasses(node: Node, time: Millis, silent?: Address, eachPeriod: () => void = () => {}): void {
   const end = node.now + time;
-  for (let firedAtOnce = 0; node.now < end; ) {
+  for (let firedAtOnce = 0; node.now < end;) {
     const [next] = [...node.timers].sort(([, a], [, b]) => a - b);
     if (!next || next[1] > end) break;
     firedAtOnce = next[1] > node.now ? 0 : firedAtOnce + 1;

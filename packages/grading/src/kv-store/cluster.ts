@@ -142,7 +142,7 @@ export class Cluster {
   /** Lets `time` milliseconds pass, up to the next whole millisecond. The simulation could stop just before another time. */
   passes(time: Millis): void {
     const end = Math.ceil(this.sim.now + time);
-    for (let next = 0; this.sim.now < end; ) {
+    for (let next = 0; this.sim.now < end;) {
       const stopped = this.sim.run({ until: Math.min(end, Math.max(next, this.sim.now + 1)), steps: mostSteps });
       if (stopped === 'steps') throw failure('too-many-steps', { steps: mostSteps, ms: 1 });
       this.#goOn();

@@ -21,7 +21,7 @@ export const shortestOf =
     let failed = await run(scenario, sequence).catch(asFailure);
     if (!failed) return;
     let shortest = sequence;
-    for (let candidates = shortened(sequence); candidates.length > 0; ) {
+    for (let candidates = shortened(sequence); candidates.length > 0;) {
       const [shorter, other] = [candidates.shift() as SaveSequence, scenario.another()];
       const error = await run(other, shorter).catch(asFailure).catch(ignoreInvalid);
       if (!error || isNotWritten(error)) continue;

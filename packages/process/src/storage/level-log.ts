@@ -32,7 +32,7 @@ export function readLevelLog(file: Buffer): LogSection[] {
   /** The fragments of the current record, which is not complete yet, and its position. */
   let fragments: Buffer[] = [];
   let begin: number | undefined;
-  for (let at = nextHeader(0); at < file.length; ) {
+  for (let at = nextHeader(0); at < file.length;) {
     const fragment = fragmentAt(file, at);
     if (!fragment) {
       sections.push({ records, gapAt: begin ?? at });
@@ -110,7 +110,7 @@ export function readOvertakenRecord(file: Buffer, at: number): Buffer | undefine
 }
 
 function hasEmptySector(file: Buffer, from: number): boolean {
-  for (let start = from; start < file.length; ) {
+  for (let start = from; start < file.length;) {
     const end = Math.min((Math.floor(start / sectorSize) + 1) * sectorSize, file.length);
     if (file.subarray(start, end).every((byte) => byte === 0)) return true;
     start = end;

@@ -334,7 +334,7 @@ test('turns stop when too many saves are waiting, before memory runs out', async
     await settled();
   }
   expect(counters.turns).toBeLessThan(25_000);
-  for (let done = 0; done < writes.length; ) {
+  for (let done = 0; done < writes.length;) {
     for (; done < writes.length; done++) writes[done]?.done();
     await settled();
   }

@@ -23,7 +23,7 @@ export function drawCell(random: Random, machineCount: number, load: number, who
     const id = `t${tasks.length + 1}`;
     tasks.push({ id, job: id, count: 1, priority: 0, cpu, memory, affinities: [] });
   };
-  for (let needed = 0; needed < load * machineCount * machineSize.cpu; ) {
+  for (let needed = 0; needed < load * machineCount * machineSize.cpu;) {
     const cpu = random.pick([1, 1, 2, 2, 4, 4, 8, 12]);
     add(cpu, cpu * random.pick([1, 2, 4, 6]));
     needed += cpu;

@@ -19,7 +19,7 @@ export function minimizeList<Item>(
 ): readonly Item[] {
   let best = items;
   for (let size = Math.ceil(best.length / 2); size >= 1; size = Math.floor(size / 2)) {
-    for (let end = best.length; end > 0 && budget.left > 0; ) {
+    for (let end = best.length; end > 0 && budget.left > 0;) {
       const start = Math.max(0, end - size);
       const part = [...best.slice(0, start), ...best.slice(end)];
       const failing = fails(part);

@@ -39,7 +39,7 @@ export function shrink<S extends Shape>(
   const fullScript = toScript(trace);
   let best = fullScript.deeds.length < budget.left ? stillFails(fullScript, 'as recorded') : undefined;
   if (!best) return undefined;
-  for (let size = Number.POSITIVE_INFINITY; best.deeds.length < size && budget.left > 0; ) {
+  for (let size = Number.POSITIVE_INFINITY; best.deeds.length < size && budget.left > 0;) {
     size = best.deeds.length;
     best = withFewerNodes(best, stillFails);
     best = withFewerSteps(best, stillFails, budget);

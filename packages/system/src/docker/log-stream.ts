@@ -81,7 +81,7 @@ function ignoreInterruption(error: EngineError): void {
 export function textIn(multiplexed: Buffer, only?: 'stdout' | 'stderr'): string {
   const heading = 8;
   const texts: Buffer[] = [];
-  for (let at = 0; at + heading <= multiplexed.length; ) {
+  for (let at = 0; at + heading <= multiplexed.length;) {
     const end = at + heading + multiplexed.readUInt32BE(at + 4);
     const stream = multiplexed[at] === 2 ? 'stderr' : 'stdout';
     if (!only || stream === only) texts.push(multiplexed.subarray(at + heading, end));

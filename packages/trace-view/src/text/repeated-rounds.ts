@@ -21,7 +21,7 @@ export function findRepeatedRounds<Part>(
 ): (Part | RepeatedRounds<Part>)[] {
   const messages = parts.map(sameAs);
   const story: (Part | RepeatedRounds<Part>)[] = [];
-  for (let i = 0; i < parts.length; ) {
+  for (let i = 0; i < parts.length;) {
     const { length, count } = bestFrom(messages, i);
     if (count < fewest) {
       story.push(parts[i] as Part);
