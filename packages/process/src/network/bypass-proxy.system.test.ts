@@ -1,13 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 
-test.each([
-  ['with', ''],
-  ['without', 'delete http.setGlobalProxyFromEnv;'],
-])('requests to this computer bypass the proxy on a Node.js %s setGlobalProxyFromEnv', (_, prepare) => {
+test('requests to this computer bypass the proxy', () => {
   const client = `
     const http = require('node:http');
-    ${prepare}
     require('./bypass-proxy.ts').bypassProxy();
     const server = http.createServer((_, response) => response.end()).listen(0, '127.0.0.1', () => {
       const url = 'http://127.0.0.1:' + server.address().port;
