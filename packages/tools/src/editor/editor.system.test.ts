@@ -3,10 +3,10 @@
 
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import ts from '@typescript/typescript6';
 import { root } from '@weekend/system/paths';
 import { builtInStages, type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
-import ts from 'typescript-oldest';
 import { expect, test } from 'vitest';
 
 /** Returns one program for a folder of all stages. They all have the same options. */
