@@ -2,7 +2,7 @@
  * The interface between a node and a gateway, which handles clients. This package does not know the gateway's protocol.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Duplex } from 'node:stream';
+import type { Socket } from 'node:net';
 import type { Address, Shape } from '@weekend/protocol';
 import type { HostPort } from '../network/addresses.ts';
 import type { StateSummary } from '../status.ts';
@@ -16,7 +16,7 @@ export interface Gateway<S extends Shape> {
   /** Returns the gateway's lines of `GET /`, which otherwise shows `usage`. `url`: the address that the client has used. */
   introduce?(url: string): string;
   /** Handles an HTTP upgrade request. The gateway owns the socket from now on. */
-  onUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void;
+  onUpgrade(request: IncomingMessage, socket: Socket, head: Buffer): void;
   /** Delivers messages to clients of this node, as JSON. The state on which they depend is already on the disk. */
   deliver(replies: readonly EncodedSend[]): void;
   /**
