@@ -41,7 +41,7 @@ const discard = (folder) => {
   try {
     rmSync(trash, { recursive: true });
   } catch {
-    // Windows cannot delete a running program, such as this Node. The next call deletes it.
+    // Windows cannot delete a running program, such as the compiler of an editor. The next call deletes it.
   }
 };
 

@@ -27,8 +27,7 @@ export async function startRegistry(): Promise<Registry> {
     else if (folder && unreliable.delete(name))
       response.writeHead(200, { 'content-length': 1000 }).write('\x1f', () => request.socket.destroy());
     else if (folder) {
-      // The package of Node.js has thousands of C headers, which no test needs.
-      const args = ['-cf', '-', '--exclude=node_modules', '--exclude=*.h', '-C', dirname(folder), basename(folder)];
+      const args = ['-cf', '-', '--exclude=node_modules', '-C', dirname(folder), basename(folder)];
       const tar = spawn('tar', args, { stdio: ['ignore', 'pipe', 'inherit'] });
       // Compression would take most of the time of an installation.
       tar.stdout.pipe(createGzip({ level: 0, chunkSize: 2 ** 20 })).pipe(response);

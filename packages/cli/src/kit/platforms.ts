@@ -32,7 +32,7 @@ export function platformsFrom(text: string | undefined): readonly Platform[] {
 }
 
 /**
- * Adds a platform's Node.js and TypeScript compiler to a kit. Downloads them if they are not installed here.
+ * Adds a platform's Node.js and TypeScript compiler to a kit. Downloads Node.js, and a compiler that is not installed here.
  * Returns the paths of both programs in the kit.
  */
 export function addPlatform(kit: string, platform: Platform): string[] {

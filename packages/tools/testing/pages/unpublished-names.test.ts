@@ -7,7 +7,7 @@ import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 import { pages } from './documents.ts';
 
-const flags = String.raw`(?:-(?!-package)[\w-]+\s+)*(?:--package[= ])?`;
+const flags = String.raw`(?:-(?!-package)[\w=-]+\s+)*(?:--package[= ])?`;
 const names = '(?:create-)?raft-weekend|@(?:weekend|exercises|solutions)/';
 const installer = String.raw`(?:p?npm|yarn|bun)(?:\.cmd)?\s+(?:i|install|add|create|init|dlx)`;
 const runner = String.raw`(?:npx|bunx)(?:\.cmd)?|npm exec`;
@@ -16,19 +16,30 @@ const download = new RegExp(
   String.raw`(?:${installer})\s+${flags}(?:${names}|weekend)(?!\S*\.tgz)|(?:${runner})\s+${flags}(?:${names}|weekend@)(?!\S*\.tgz)`,
 );
 
-test('no page, message or workflow downloads one of our packages by its name', () => {
+function readTexts() {
   const patterns = [
     'packages/*/*.{md,js}',
     'packages/cli/{bin,bootstrap}/*.js',
     '{.,packages/cli/src/student-folder/files}/.github/workflows/*',
   ];
-  const texts = [
+  return [
     ...pages,
     ...globSync(patterns, { cwd: root }).map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') })),
     ...[en, ja].flatMap((messages) => Object.entries(messages).map(([path, text]) => ({ path, text }))),
   ];
+}
+
+test('no page, message or workflow downloads one of our packages by its name', () => {
+  const texts = readTexts();
   expect(texts.map(({ path }) => path)).toContain(join('packages/create/README.md'));
   expect(texts.filter(({ text }) => download.test(text)).map(({ path }) => path)).toEqual([]);
+});
+
+test('npx downloads nothing in a clone, so each command that names a package has --yes', () => {
+  expect(readFileSync(join(root, '.npmrc'), 'utf8')).toMatch(/^yes=false$/m);
+  const commands = readTexts().flatMap(({ text }) => text.match(/npx (--\S+ )*--package=[^…]/g) ?? []);
+  expect(commands).not.toEqual([]);
+  expect(commands.filter((command) => !command.includes('--yes'))).toEqual([]);
 });
 
 test.each([
