@@ -37,16 +37,16 @@ export function judgeEnding<Stage extends NamedStage>(
 
 const namesOf = (some: readonly Standing<NamedStage>[]): string[] => some.map(({ stage }) => stage.name);
 
-/** `thrownIn`: the stage of a function that threw. `not-written`: that function has called `notWritten`. */
-export type FailedRun = { kind: 'failed' | 'not-written'; thrownIn?: string | undefined };
+/** `thrownIn`: the stage that threw. `not-written`: its function has called `notWritten`. `not-loaded`: its file did not load. */
+export type FailedRun = { kind: 'failed' | 'not-written' | 'not-loaded'; thrownIn?: string | undefined };
 
 export type RunResult = { kind: 'passed' } | FailedRun;
 
 /**
  * Returns the written files without a passing grade. If there is none and the run has failed, returns all written files.
- * A function that is not written explains the failure, so only its file is returned.
+ * A function that is not written, or a file that does not load, explains the failure, so only that file is returned.
  */
-export function listFilesToGrade<File extends { stage: string; check?: FileCheck }>(
+export function listFilesToGrade<File extends { stage: string; check?: FileCheck; loadError?: string }>(
   ran: readonly File[],
   run: RunResult,
 ): File[] {
@@ -54,7 +54,9 @@ export function listFilesToGrade<File extends { stage: string; check?: FileCheck
   const unproven = written.filter(({ check }) => check !== 'passed');
   if (run.kind === 'passed') return unproven;
   const thrown = ran.filter(({ stage }) => stage === run.thrownIn);
-  if (run.kind === 'not-written' && thrown.length > 0) return thrown;
+  if (run.kind !== 'failed' && thrown.length > 0) return thrown;
+  const unloadable = ran.find(({ check, loadError }) => check === 'failed' && loadError !== undefined);
+  if (unloadable) return [unloadable];
   return [...new Set([...thrown, ...(unproven.length > 0 ? unproven : written)])];
 }
 
