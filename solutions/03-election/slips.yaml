@@ -16,27 +16,29 @@ refuses-its-own-term:
 check-after-the-vote:
   step: 4
   replace: |-
-    if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
-    if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
+    const voteGranted = mayVote(state, from, message);
     if (voteGranted) {
       state.votedFor = from;
       world.save({ votedFor: state.votedFor });
     }
   with: |-
+    const isFree = state.votedFor === null || state.votedFor === from;
+    let voteGranted = message.term === state.currentTerm && isFree;
     if (voteGranted) {
       state.votedFor = from;
       world.save({ votedFor: state.votedFor });
     }
-    if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
-    if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
+    if (!isUpToDate(message, state)) voteGranted = false;
 
 # After the refusal there is no `return`, so the node also grants its vote.
 no-return-after-refusal:
   step: 4
-  replace: "if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;"
+  replace: "const voteGranted = mayVote(state, from, message);"
   with: |-
-    if (message.lastLogTerm < lastTerm(state.log))
+    if (!isUpToDate(message, state))
       world.send(from, { kind: 'RequestVoteReply', term: state.currentTerm, voteGranted: false });
+    const isFree = state.votedFor === null || state.votedFor === from;
+    const voteGranted = message.term === state.currentTerm && isFree;
 
 # `onElectionTimeout` does not call `checkMajority`.
 timeout-does-not-count:

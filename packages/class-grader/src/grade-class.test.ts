@@ -82,7 +82,7 @@ test('a student’s page contains no path, no other student and no reference sol
   const report = await grade();
   await writeReports(report, report, 'class', { out });
   const read = (file: string): string => readFileSync(join(out, file), 'utf8');
-  for (const secret of [out, 'adalbert', 'leadIfElected', 'checkMajority', 'href'])
+  for (const secret of [out, 'adalbert', 'mayVote', 'checkMajority', 'href'])
     expect(read('students/1-abe.html') + read('students/3-ben.html')).not.toContain(secret);
   expect(read('comparisons/3-ben.html')).toMatch(/onNewerTerm<\/th>.*&lt;\/script&gt;.*checkMajority/s);
   expect(read('comparisons/3-ben.html')).not.toContain('<script');

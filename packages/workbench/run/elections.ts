@@ -96,7 +96,7 @@ export class Elections {
   #explainRefusal({ before, after }: Turn, from: Address, request: RequestVote, sender: State | undefined): Phrase[] {
     const { me, currentTerm: term, votedFor, log } = before;
     if (term > request.term) return [['has-higher-term', { term }]];
-    if (votedFor && votedFor !== from && this.#find(votedFor, request.term)?.granted.has(me))
+    if (term === request.term && votedFor && votedFor !== from && this.#find(votedFor, term)?.granted.has(me))
       return [[votedFor === me ? 'has-own-vote' : 'has-voted', { candidate: votedFor, term: request.term }]];
 
     // §5.4.1. Wrong code can send other numbers than those of its log, so both must agree.

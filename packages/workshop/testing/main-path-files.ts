@@ -1,12 +1,17 @@
-/** The files that a student's cluster runs after the first weekend. They are simpler and slower than the reference solutions. */
+/** The files that a student's cluster runs after the first weekend. Those of stages 04 and 05 are simpler and slower than the reference solutions. */
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Lineup } from '../src/lineup.ts';
-import { mainPathStages, referenceFile } from '../src/stages.ts';
+import { checkpointFiles, mainPathStages, referenceFile, type Stage } from '../src/stages.ts';
+
+/** Returns the stage's `main-path.ts`, or its last checkpoint if it has no such file. */
+export function mainPathFile(stage: Stage): string {
+  const file = join(dirname(referenceFile(stage)), 'main-path.ts');
+  return existsSync(file) ? file : (checkpointFiles(stage).at(-1) as string);
+}
 
 export const mainPathFiles: Lineup = Object.fromEntries(
-  mainPathStages
-    .filter(({ runsInCluster }) => runsInCluster)
-    .map((stage) => [stage.name, join(dirname(referenceFile(stage)), 'main-path.ts')]),
+  mainPathStages.filter(({ runsInCluster }) => runsInCluster).map((stage) => [stage.name, mainPathFile(stage)]),
 );
 
 /** The same files as a value of `--lineup`, with the reference solutions of the other stages. */

@@ -1,7 +1,17 @@
 /** A correct file after step 1. `npm run stubs` generates it. */
 import { notWritten } from '@weekend/protocol';
-import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
+import {
+  type Election,
+  electionTimeout,
+  lastIndex,
+  lastTerm,
+  type Raft,
+  type RequestVote,
+  type State,
+} from '@weekend/raft';
 
+// If a message has a newer term, the framework calls `onNewerTerm` first, so no other handler sees a newer term.
+// When a handler makes this node the leader, the framework starts its heartbeats.
 export const election: Election = {
   onNewerTerm(state, term, world) {
     state.currentTerm = term;

@@ -1,7 +1,17 @@
 /** A correct file after step 2. `npm run stubs` generates it. */
 import { notWritten } from '@weekend/protocol';
-import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
+import {
+  type Election,
+  electionTimeout,
+  lastIndex,
+  lastTerm,
+  type Raft,
+  type RequestVote,
+  type State,
+} from '@weekend/raft';
 
+// If a message has a newer term, the framework calls `onNewerTerm` first, so no other handler sees a newer term.
+// When a handler makes this node the leader, the framework starts its heartbeats.
 export const election: Election = {
   onNewerTerm(state, term, world) {
     state.currentTerm = term;
@@ -14,7 +24,7 @@ export const election: Election = {
   },
 
   onElectionTimeout(state, world) {
-    // A leader receives no heartbeats. Without this check, its own timeout would end its leadership.
+    // A leader receives no heartbeats. If its timer still ran, its own timeout would end its leadership.
     if (state.role.kind === 'leader') return;
     // §5.2: an election needs a new term, because the votes of the old term may be used up.
     state.currentTerm += 1;

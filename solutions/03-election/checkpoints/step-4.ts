@@ -1,7 +1,17 @@
 /** A correct file after step 4. `npm run stubs` generates it. */
 import { notWritten } from '@weekend/protocol';
-import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
+import {
+  type Election,
+  electionTimeout,
+  lastIndex,
+  lastTerm,
+  type Raft,
+  type RequestVote,
+  type State,
+} from '@weekend/raft';
 
+// If a message has a newer term, the framework calls `onNewerTerm` first, so no other handler sees a newer term.
+// When a handler makes this node the leader, the framework starts its heartbeats.
 export const election: Election = {
   onNewerTerm(state, term, world) {
     state.currentTerm = term;
@@ -14,7 +24,7 @@ export const election: Election = {
   },
 
   onElectionTimeout(state, world) {
-    // A leader receives no heartbeats. Without this check, its own timeout would end its leadership.
+    // A leader receives no heartbeats. If its timer still ran, its own timeout would end its leadership.
     if (state.role.kind === 'leader') return;
     // §5.2: an election needs a new term, because the votes of the old term may be used up.
     state.currentTerm += 1;
@@ -35,16 +45,7 @@ export const election: Election = {
   },
 
   onRequestVote(state, from, message, world) {
-    let voteGranted = true;
-    // §5.1: a request of an older term is outdated. It would use up this node's vote in the current term.
-    if (message.term < state.currentTerm) voteGranted = false;
-    // §5.2: if a node voted for two candidates, both could win this term. The same candidate may ask again.
-    if (state.votedFor !== null && state.votedFor !== from) voteGranted = false;
-    // §5.4.1: a log that ends in an older term can be missing committed entries, even if it is longer.
-    // As the leader, this candidate would overwrite those entries.
-    if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
-    // §5.4.1: if both logs end in the same term, the shorter log can be missing committed entries.
-    if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
+    const voteGranted = mayVote(state, from, message);
     if (voteGranted) {
       state.votedFor = from;
       // Figure 2: without the save, a restarted node could vote for a second candidate in this term.
@@ -56,3 +57,24 @@ export const election: Election = {
   onRequestVoteReply: () => notWritten('onRequestVoteReply – count the votes, and become the leader with a majority'),
   onLeaderHeard: () => notWritten('onLeaderHeard – follow the leader that sent the message, unless it is outdated'),
 };
+
+function mayVote(state: State, from: string, message: RequestVote): boolean {
+  // §5.1: a request of an older term is outdated. It would use up this node's vote in the current term.
+  if (message.term < state.currentTerm) return false;
+  // §5.2: if a node voted for two candidates, both could win this term.
+  // The same candidate gets the vote again, because the first reply may have been lost.
+  if (state.votedFor !== null && state.votedFor !== from) return false;
+  // §5.4.1: if the winner's log were missing committed entries, it would overwrite them on the other nodes.
+  if (!isUpToDate(message, state)) return false;
+  return true;
+}
+
+function isUpToDate(message: RequestVote, state: State): boolean {
+  // §5.4.1: a log that ends in an older term can be missing committed entries, even if it is longer.
+  if (message.lastLogTerm < lastTerm(state.log)) return false;
+  // A log that ends in a newer term has all committed entries of this log, even if it is shorter.
+  // If voters refused such a log too, they could all refuse each other, and no candidate would win.
+  if (message.lastLogTerm > lastTerm(state.log)) return true;
+  // §5.4.1: if both logs end in the same term, the shorter log can be missing committed entries.
+  return message.lastLogIndex >= lastIndex(state.log);
+}

@@ -3,13 +3,21 @@
  * The further steps are solved in ../variants/pre-vote.ts, which a starter does not contain.
  */
 import type { World } from '@weekend/protocol';
-import { type Election, electionTimeout, lastIndex, lastTerm, type Raft, type State } from '@weekend/raft';
+import {
+  type Election,
+  electionTimeout,
+  lastIndex,
+  lastTerm,
+  type Raft,
+  type RequestVote,
+  type State,
+} from '@weekend/raft';
 
+// If a message has a newer term, the framework calls `onNewerTerm` first, so no other handler sees a newer term.
+// When a handler makes this node the leader, the framework starts its heartbeats.
 export const election: Election = {
   onNewerTerm(state, term, world) {
-    // A leader lets its election timer run out. Without a new one, this node might never be a candidate again.
-    // Other nodes keep their timer, or a candidate that cannot win could delay their elections forever.
-    if (state.role.kind === 'leader') world.setTimer('election', electionTimeout.min, electionTimeout.max);
+    const wasLeader = state.role.kind === 'leader';
     state.currentTerm = term;
     // A vote belongs to one term. If the node kept it, it could not choose another candidate in the new term.
     state.votedFor = null;
@@ -17,10 +25,13 @@ export const election: Election = {
     state.role = { kind: 'follower', leader: null };
     // Figure 2: without the save, a restarted node would return to a term that is over.
     world.save({ currentTerm: state.currentTerm, votedFor: state.votedFor });
+    // A leader has no running election timer. Without a new one, this node might never be a candidate again.
+    // Other nodes keep their timer, or a candidate that cannot win could delay their elections forever.
+    if (wasLeader) world.setTimer('election', electionTimeout.min, electionTimeout.max);
   },
 
   onElectionTimeout(state, world) {
-    // A leader receives no heartbeats. Without this check, its own timeout would end its leadership.
+    // A leader receives no heartbeats. If its timer still ran, its own timeout would end its leadership.
     if (state.role.kind === 'leader') return;
     // §5.2: an election needs a new term, because the votes of the old term may be used up.
     state.currentTerm += 1;
@@ -43,16 +54,7 @@ export const election: Election = {
   },
 
   onRequestVote(state, from, message, world) {
-    let voteGranted = true;
-    // §5.1: a request of an older term is outdated. It would use up this node's vote in the current term.
-    if (message.term < state.currentTerm) voteGranted = false;
-    // §5.2: if a node voted for two candidates, both could win this term. The same candidate may ask again.
-    if (state.votedFor !== null && state.votedFor !== from) voteGranted = false;
-    // §5.4.1: a log that ends in an older term can be missing committed entries, even if it is longer.
-    // As the leader, this candidate would overwrite those entries.
-    if (message.lastLogTerm < lastTerm(state.log)) voteGranted = false;
-    // §5.4.1: if both logs end in the same term, the shorter log can be missing committed entries.
-    if (message.lastLogTerm === lastTerm(state.log) && message.lastLogIndex < lastIndex(state.log)) voteGranted = false;
+    const voteGranted = mayVote(state, from, message);
     if (voteGranted) {
       state.votedFor = from;
       // Figure 2: without the save, a restarted node could vote for a second candidate in this term.
@@ -83,9 +85,35 @@ export const election: Election = {
   },
 };
 
-function checkMajority(state: State, _world: World<Raft>): void {
+function mayVote(state: State, from: string, message: RequestVote): boolean {
+  // §5.1: a request of an older term is outdated. It would use up this node's vote in the current term.
+  if (message.term < state.currentTerm) return false;
+  // §5.2: if a node voted for two candidates, both could win this term.
+  // The same candidate gets the vote again, because the first reply may have been lost.
+  if (state.votedFor !== null && state.votedFor !== from) return false;
+  // §5.4.1: if the winner's log were missing committed entries, it would overwrite them on the other nodes.
+  if (!isUpToDate(message, state)) return false;
+  return true;
+}
+
+function isUpToDate(message: RequestVote, state: State): boolean {
+  // §5.4.1: a log that ends in an older term can be missing committed entries, even if it is longer.
+  if (message.lastLogTerm < lastTerm(state.log)) return false;
+  // A log that ends in a newer term has all committed entries of this log, even if it is shorter.
+  // If voters refused such a log too, they could all refuse each other, and no candidate would win.
+  if (message.lastLogTerm > lastTerm(state.log)) return true;
+  // §5.4.1: if both logs end in the same term, the shorter log can be missing committed entries.
+  return message.lastLogIndex >= lastIndex(state.log);
+}
+
+function checkMajority(state: State, world: World<Raft>): void {
+  // Both callers are candidates, but the compiler needs this check before it allows `votes`.
   if (state.role.kind !== 'candidate') return;
   const nodes = state.peers.length + 1;
   // §5.2: two majorities share a node, which votes only once. If half were enough, two candidates could win.
-  if (state.role.votes.length > nodes / 2) state.role = { kind: 'leader', nextIndex: {}, matchIndex: {} };
+  if (state.role.votes.length > nodes / 2) {
+    state.role = { kind: 'leader', nextIndex: {}, matchIndex: {} };
+    // This line is optional, because a leader ignores its timeout.
+    world.clearTimer('election');
+  }
 }

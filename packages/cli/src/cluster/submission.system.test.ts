@@ -17,7 +17,7 @@ const read = (...path: string[]): string => readFileSync(join(...path), 'utf8');
 /** Returns a ZIP file in which stages 03 and 04 are written, and 05 is a stub. `rules`: a module of stage 03. */
 function zip(student: string, rules = `console.log('Rules by ${student}');`): string {
   const files = {
-    '03-election/election.ts': `import './rules.ts';\n${read(root, 'solutions/03-election/main-path.ts')}`,
+    '03-election/election.ts': `import './rules.ts';\n${read(root, 'solutions/03-election/checkpoints/step-6.ts')}`,
     '03-election/rules.ts': rules,
     '04-log-replication/log-replication.ts': read(root, 'solutions/04-log-replication/main-path.ts'),
     '05-kv-store/kv-store.ts': read(root, 'packages/workshop/stubs/kv-store.ts.txt'),
@@ -46,7 +46,7 @@ async function startWithFolder() {
   const workspace = await startWorkspace();
   const ada = temporaryFolder();
   const election = join(ada, 'election.ts');
-  writeFileSync(election, `import './rules.ts';\n${read(root, 'solutions/03-election/main-path.ts')}`);
+  writeFileSync(election, `import './rules.ts';\n${read(root, 'solutions/03-election/checkpoints/step-6.ts')}`);
   const writeRules = (version: string): void =>
     writeFileSync(join(ada, 'rules.ts'), `console.log('${version} rules');`);
   writeRules('first');
@@ -120,7 +120,7 @@ test('the command that `grade` offers for a cluster names the hand-in', async ()
 test('the user’s exercise runs without Docker, also if its folder is a link to another place', async () => {
   const { basePort, cluster, folder } = await startWorkspace();
   const [link, target] = [join(folder, 'exercises/03-election'), temporaryFolder()];
-  writeFileSync(join(target, 'election.ts'), read(root, 'solutions/03-election/main-path.ts'));
+  writeFileSync(join(target, 'election.ts'), read(root, 'solutions/03-election/checkpoints/step-6.ts'));
   rmSync(link, { recursive: true });
   symlinkSync(target, link, 'junction');
   expect(await cluster('up', '1', '--lineup=election=mine', `--base-port=${basePort}`)).toMatchObject({ code: 0 });
@@ -207,7 +207,7 @@ test.for(['Compose', 'Swarm'])('with %s, a hand-in gets no volumes that may have
   const { cwd, generate } = createGenerator();
   const ada = temporaryFolder();
   const write = (stage: string): void =>
-    cpSync(join(root, 'solutions', stage, 'main-path.ts'), join(ada, `${stage.slice(3)}.ts`));
+    cpSync(join(root, 'solutions', stage, 'checkpoints/step-6.ts'), join(ada, `${stage.slice(3)}.ts`));
   const run = (...args: string[]) => generate(...(kind === 'Swarm' ? ['--swarm'] : []), ...args);
   const refusal = { status: 2, stderr: expect.stringContaining('could get the volumes') };
   write('03-election');

@@ -14,7 +14,10 @@ test('an open step shows its output at once, and its report after an edit or in 
   const cwd = copyRepository();
   const step3 = readFileSync(checkpointFile(election, 3), 'utf8');
   function grade(statement: string, ...args: string[]): string {
-    writeFileSync(join(cwd, 'exercises/03-election/election.ts'), step3.replace('let voteGranted', `${statement} $&`));
+    writeFileSync(
+      join(cwd, 'exercises/03-election/election.ts'),
+      step3.replace('const voteGranted', `${statement} $&`),
+    );
     const command = ['packages/cli/bin/weekend.js', 'grade', '--plain', '--seeds=1', ...args];
     return spawnSync(process.execPath, command, { cwd, encoding: 'utf8' }).stdout;
   }

@@ -47,7 +47,7 @@ test('grades each save, starts with the milestone that failed last, and continue
     until: waitForLine,
     ended: exitCode,
     stop,
-  } = startWatch(replaceInReference('candidate.lastLogIndex >=', 'candidate.lastLogIndex >'));
+  } = startWatch(replaceInReference('message.lastLogIndex >=', 'message.lastLogIndex >'));
   const first = await waitForLine(/points, first verdict/);
   expect(first.find((line) => line.startsWith('✘'))).toMatch(/^✘ up-to-date-log: /);
 

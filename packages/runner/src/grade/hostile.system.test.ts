@@ -47,7 +47,10 @@ test('an endless loop while loading is stopped, and the message contains its lin
 });
 
 test('an endless loop in a handler fails its milestone and the later ones, but not the earlier ones', async () => {
-  const text = replaceInReference('return laterTerm ||', 'while (laterTerm) {}\n  return laterTerm ||');
+  const text = replaceInReference(
+    'if (message.lastLogTerm > lastTerm(state.log)) return true;',
+    'while (message.lastLogTerm > lastTerm(state.log)) {}',
+  );
   const limits = { ...defaultLimits, timeMs: 2000 };
   const grade = await gradeSubmission({ stage: election, file: submission(text), limits });
   const kinds = grade.milestones.map(({ failure }) => failure?.kind ?? 'passed');

@@ -45,7 +45,7 @@ export const rowsByCommand: Record<string, Row[]> = {
     [['try-sharing-done'], ['12', 'scheduling', { 'machine.freeMemory += task.memory;': '' }], 'not completely free'],
   ],
   'cluster scenario steady': [
-    [['scenario-event-leads'], ['03', 'main-path', { '> nodes / 2': '> nodes' }], 'all nodes to agree on a leader'],
+    [['scenario-event-leads'], ['03', 'election', { '> nodes / 2': '> nodes' }], 'all nodes to agree on a leader'],
     [['scenario-event-rest'], ['04', 'mutants/follower-commits/follower-never-commits'], 'to commit the same log'],
     [['and-linearizable'], ['05', 'main-path', { "=== 'put')": "=== 'put' && write.key > 'p')" }], 'not linearizable'],
     [['and-linearizable'], ['05', 'main-path', { "write.kind === 'delete'": 'false' }], 'delete own/'],

@@ -35,7 +35,7 @@ export async function prepareFolder(
     for (const [student, file] of Object.entries(sampleClass))
       cpSync(join(root, 'solutions/03-election', file), join(folder, '../marks/submissions', student, 'election.ts'));
   if (text.includes(' ../marks/ada.zip')) {
-    const data = readFileSync(join(root, 'solutions/03-election/main-path.ts'));
+    const data = readFileSync(join(root, 'solutions/03-election/checkpoints/step-6.ts'));
     mkdirSync(join(folder, '../marks'), { recursive: true });
     writeFileSync(join(folder, '../marks/ada.zip'), writeZip([{ name: 'exercises/03-election/election.ts', data }]));
   }

@@ -33,10 +33,7 @@ test('the output takes no room from the editor, and belongs to the selected even
 }, async () => {
   const { page, server } = await visitSite(browser, site);
   async function grade(line: string): Promise<void> {
-    const wrong = correct.replace(
-      'state.role.votes.length <= clusterSize / 2',
-      'state.role.votes.length < clusterSize',
-    );
+    const wrong = correct.replace('state.role.votes.length > nodes / 2', 'state.role.votes.length >= nodes');
     await type(page, wrong.replace('state.currentTerm += 1;', `$& ${line}`));
     await Promise.all([page.locator('.spinner').waitFor(), page.keyboard.press('ControlOrMeta+s')]);
     await page.locator('.spinner').waitFor({ state: 'detached' });

@@ -16,7 +16,7 @@ test('only the files in `exercises` and `solutions` are trusted, except for copi
   const expected = {
     'exercises/03-election/election.ts': false,
     'exercises/ada/election.ts': false,
-    'solutions/03-election/main-path.ts': false,
+    'solutions/03-election/checkpoints/step-6.ts': false,
     'exercises-of-ada/election.ts': true,
     'exercises/.hand-ins/0123/03-election/election.ts': true,
     '.weekend/hand-ins/0123/03-election/election.ts': true,

@@ -1,12 +1,12 @@
 /** A candidate whose whole log is committed counts each reply as a vote, so two nodes can win one term (§5.2). */
 import { type Election, lastIndex } from '@weekend/raft';
-import { election as mainPath } from '../../main-path.ts';
+import { election as reference } from '../../election.ts';
 
 export const election: Election = {
-  ...mainPath,
+  ...reference,
 
   onRequestVoteReply(state, from, message, world) {
     const isCommitted = state.commitIndex > 0 && state.commitIndex === lastIndex(state.log);
-    mainPath.onRequestVoteReply(state, from, { ...message, voteGranted: message.voteGranted || isCommitted }, world);
+    reference.onRequestVoteReply(state, from, { ...message, voteGranted: message.voteGranted || isCommitted }, world);
   },
 };

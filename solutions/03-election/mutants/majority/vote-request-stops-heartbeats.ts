@@ -1,12 +1,12 @@
 /** Stops the heartbeat timer at each RequestVote. A late request then silences the leader that has won (§5.2). */
 import type { Election } from '@weekend/raft';
-import { election as mainPath } from '../../main-path.ts';
+import { election as reference } from '../../election.ts';
 
 export const election: Election = {
-  ...mainPath,
+  ...reference,
 
   onRequestVote(state, from, message, world) {
     world.clearTimer('heartbeat');
-    mainPath.onRequestVote(state, from, message, world);
+    reference.onRequestVote(state, from, message, world);
   },
 };

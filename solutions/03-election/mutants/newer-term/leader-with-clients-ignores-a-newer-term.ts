@@ -1,11 +1,11 @@
 /** A leader keeps its role while a write waits, although a newer term has begun (§5.1). */
 import type { Election } from '@weekend/raft';
-import { election as mainPath } from '../../main-path.ts';
+import { election as reference } from '../../election.ts';
 
 export const election: Election = {
-  ...mainPath,
+  ...reference,
 
   onNewerTerm(state, term, world) {
-    if (state.role.kind !== 'leader' || state.kv.writes.length === 0) mainPath.onNewerTerm(state, term, world);
+    if (state.role.kind !== 'leader' || state.kv.writes.length === 0) reference.onNewerTerm(state, term, world);
   },
 };

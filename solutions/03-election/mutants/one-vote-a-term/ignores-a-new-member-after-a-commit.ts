@@ -1,11 +1,11 @@
 /** Votes only for its peers once an entry is committed, so a growing cluster can stay without a leader (dissertation §4.1). */
 import type { Election } from '@weekend/raft';
-import { election as mainPath } from '../../main-path.ts';
+import { election as reference } from '../../election.ts';
 
 export const election: Election = {
-  ...mainPath,
+  ...reference,
 
   onRequestVote(state, from, message, world) {
-    if (state.commitIndex === 0 || state.peers.includes(from)) mainPath.onRequestVote(state, from, message, world);
+    if (state.commitIndex === 0 || state.peers.includes(from)) reference.onRequestVote(state, from, message, world);
   },
 };

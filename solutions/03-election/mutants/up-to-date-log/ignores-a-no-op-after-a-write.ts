@@ -1,13 +1,13 @@
 /** Votes for a candidate that is missing only the no-op after a write. That no-op may be committed (§5.4.1). */
 import type { Election } from '@weekend/raft';
-import { election as mainPath } from '../../main-path.ts';
+import { election as reference } from '../../election.ts';
 
 export const election: Election = {
-  ...mainPath,
+  ...reference,
 
   onRequestVote(state, from, message, world) {
     const endsWithNoOp = state.log.at(-1)?.command.kind === 'no-op' && state.log.at(-2)?.command.kind === 'write';
-    mainPath.onRequestVote(
+    reference.onRequestVote(
       state,
       from,
       { ...message, lastLogIndex: message.lastLogIndex + Number(endsWithNoOp) },
