@@ -87,7 +87,13 @@ export class HandlerMonitor {
         Reflect.construct(real, this.#isInHandler && args.length === 0 ? [readTime('new Date()')] : args, target),
     });
     const printers = ['log', 'info', 'warn', 'error', 'debug', 'table', 'dir', 'trace'];
+    const Now = Object(globalThis).Temporal?.Now ?? {};
+    const clocks = Object.getOwnPropertyNames(Now).filter((name) => name !== 'timeZoneId');
     return [
+      ...clocks.map((name) => {
+        const read = Now[name];
+        return this.#inHandlers(Now, name, (args) => read(...args).add({ milliseconds: readTime('Temporal.Now') }));
+      }),
       [globalThis, 'Date', date],
       this.#inHandlers(Date, 'now', () => readTime('Date.now')),
       this.#inHandlers(Reflect.get(globalThis, 'performance'), 'now', () => readTime('performance.now')),

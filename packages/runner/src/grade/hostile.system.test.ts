@@ -241,6 +241,8 @@ test.each([
   'Date()',
   'new Date().toISOString().slice(0, 16)',
   'new Date().toDateString()',
+  'Temporal.Now.plainDateISO().toString()',
+  'Temporal.Now.plainTimeISO().second',
 ])('a handler that stores %s fails, even if both of its runs take place in one second', async (time) => {
   const line = 'state.currentTerm = term;';
   const grade = await gradeOf(replaceInReference(line, `${line} Object.assign(state, { seenAt: ${time} });`));
@@ -249,7 +251,8 @@ test.each([
 
 test('a handler may print the time and use a fixed date', async () => {
   const line = 'state.currentTerm = term;';
-  const print = 'console.log(new Date() instanceof Date, new Date(Date.UTC(2000, 0)).toISOString());';
+  const print =
+    'console.log(Temporal.Now.instant().toString(), new Date() instanceof Date, new Date(Date.UTC(2000, 0)).toISOString());';
   const { passed, printed } = await gradeOf(replaceInReference(line, `${line} ${print}`));
   expect([passed, printed]).toEqual([true, expect.stringContaining('true 2000-01-01T00:00:00.000Z')]);
 });

@@ -1,7 +1,7 @@
 /** Finds the lines that probably make a handler's result depend on something outside `state`, its arguments and `world`. */
 import { withoutComments } from '@weekend/workshop/code/tokens';
 
-const impureCall = /\b(?:new Date|Date\.now|Date\(|Math\.random|performance\.now)\b/;
+const impureCall = /\b(?:new Date|Date\.now|Date\(|Temporal\.Now|Math\.random|performance\.now)\b/;
 
 /** Matches a variable of the file, outside the handlers. */
 const fileVariable = /^(?:export )?(let|var|const) (\w+)\b[^=]*=\s*(.*)/;

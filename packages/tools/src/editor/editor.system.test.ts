@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import ts from '@typescript/typescript6';
+import { submissionOptions } from '@weekend/runner/grade/type-check';
 import { root } from '@weekend/system/paths';
 import { builtInStages, type Stage, stages, stubFile } from '@weekend/workshop/stages';
 import { taskFile } from '@weekend/workshop/task';
@@ -36,6 +37,10 @@ test(`the solutions compile with TypeScript ${ts.version}`, () => {
   expect(errorsOf(createProgram('solutions', (file) => !/\.test\.ts$|\/(bench|mutants|testing)\//.test(file)))).toEqual(
     [],
   );
+});
+
+test('the grade and the site change only the options that find modules and files', () => {
+  expect(Object.keys(submissionOptions).filter((name) => !/^module|^allowJs$/.test(name))).toEqual([]);
 });
 
 test.for(builtInStages)('each field and function that the task of $name names has a hover text', (stage) => {

@@ -2,10 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { expect, test } from 'vitest';
 
 /** Runs code in a restricted process and returns its output. */
-function runRestricted(code: string): string {
+function runRestricted(code: string, flags: string[] = []): string {
   const module = JSON.stringify(new URL('./restrictions.ts', import.meta.url).href);
   const program = `import { applyRestrictions } from ${module}; import vm from 'node:vm'; await applyRestrictions({ file: process.execPath, imports: [] }); ${code}`;
-  return execFileSync(process.execPath, ['--input-type=module', '-e', program], { encoding: 'utf8' }).trim();
+  return execFileSync(process.execPath, [...flags, '--input-type=module', '-e', program], { encoding: 'utf8' }).trim();
 }
 
 test('every built-in object that a stage can reach is frozen', () => {
@@ -13,7 +13,7 @@ test('every built-in object that a stage can reach is frozen', () => {
     const names = vm.runInNewContext('Object.getOwnPropertyNames(globalThis)');
     const samples = [[].keys(), [].keys().drop(1), Iterator.from({ next() {} }), ''[Symbol.iterator](), ''.matchAll(/a/g),
       new Map().values(), new Set().values(), function* () {}, async function () {}, async function* () {}];
-    const globals = names.filter((name) => !['globalThis', 'console', 'Proxy', 'Temporal'].includes(name));
+    const globals = names.filter((name) => !['globalThis', 'console', 'Proxy'].includes(name));
     const all = new Set([...globals.map((name) => globalThis[name]), ...samples.map(Object.getPrototypeOf), ({}).toString]);
     for (const each of all) {
       if (Object(each) !== each) continue;
@@ -30,7 +30,26 @@ test('an object can still override inherited fields', () => {
   expect(runRestricted(code)).toBe('a 1');
 });
 
-test('a stage cannot read the real clock through Temporal, but can still calculate with Date', () => {
+test('each function of Temporal.Now reads the clock of Date, in the given time zone', () => {
+  const output = runRestricted(`
+    const { advanceDate } = await import(${JSON.stringify(new URL('./jumping-date.ts', import.meta.url).href)});
+    const { Now, Instant } = Temporal;
+    const zone = 'Pacific/Kiritimati';
+    const read = () => [Now.instant(), Now.zonedDateTimeISO(), Now.plainDateTimeISO(zone), Now.plainDateISO(zone)];
+    const before = read();
+    advanceDate();
+    const [first, after, time, last] = [Date.now(), read(), Now.plainTimeISO(zone), Date.now()];
+    const times = [after[0], after[1], after[2].toZonedDateTime(zone), after[3].toZonedDateTime({ timeZone: zone, plainTime: time })];
+    console.log(
+      after.every((each, i) => each.since(before[i]).total('days') >= 1),
+      times.every(({ epochMilliseconds }) => first <= epochMilliseconds && epochMilliseconds <= last),
+      after[1].timeZoneId === Now.timeZoneId(),
+      new Date(0).toTemporalInstant() instanceof Instant,
+    );`);
+  expect(output).toBe('true true true true');
+});
+
+test('without Temporal, Date works, and a use of Temporal is explained', () => {
   const code = `try { Temporal.Now.instant(); } catch (error) { console.log(error.message); } console.log(Date.UTC(1970, 0, 2))`;
-  expect(runRestricted(code)).toMatch(/Temporal\.Now.*world\.now.*\n86400000$/s);
+  expect(runRestricted(code, ['--no-harmony-temporal'])).toMatch(/Temporal\.Now.*does not have Temporal.*\n86400000$/s);
 });

@@ -7,7 +7,7 @@ import { isRecording, recordOutput } from '@weekend/protocol/execution';
 import { RestrictionError } from '../problem-text.ts';
 import { createConsole } from './console.ts';
 import { freezeIntrinsics } from './freeze-intrinsics.ts';
-import { createJumpingDate } from './jumping-date.ts';
+import { createJumpingDate, createJumpingTemporal } from './jumping-date.ts';
 import { explainMissingApi } from './suggested-api.ts';
 
 /** Formats and writes what the student's code prints. */
@@ -24,7 +24,7 @@ const maxPrintedBytes = 64 * 1024;
 /** Saved for the grader, because `Proxy` is removed below. */
 const Watching = Proxy;
 
-const stays = ['console', 'globalThis', 'global', 'structuredClone'];
+const stays = ['console', 'globalThis', 'global', 'structuredClone', 'Temporal'];
 
 /** `language` contains the names of the globals that belong to JavaScript itself. */
 export function removeGlobals(language: readonly string[], output: Output): void {
@@ -34,8 +34,7 @@ export function removeGlobals(language: readonly string[], output: Output): void
   }
   replace('console', printing(output));
   replace('Date', createJumpingDate());
-  // `Temporal.Now` reads the real clock, so the points of a file could vary.
-  replace('Temporal', substitute('Temporal'));
+  replace('Temporal', language.includes('Temporal') ? createJumpingTemporal() : substitute('Temporal'));
   // A proxy could return different values each time, and cannot be recognised.
   replace('Proxy', substitute('Proxy'));
   // The grader uses the standard objects too, so they must not be replaced.

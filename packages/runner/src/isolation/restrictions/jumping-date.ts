@@ -1,7 +1,8 @@
 /**
- * The `Date` that a submission sees. It jumps ahead before each handler call, so two calls never read the same time. With the
- * real `Date`, a handler that stores the time would fail only if the clock ticked between its two runs, and its points would vary.
+ * The clock of a submission's `Date` and `Temporal.Now`. It jumps ahead before each handler call, so two calls never read the same time.
+ * With the real clock, a handler that stores the time would fail only if the clock ticked between its two runs, and its points would vary.
  */
+/// <reference lib="esnext.temporal" />
 
 const RealDate: DateConstructor = Date;
 
@@ -24,4 +25,23 @@ export function createJumpingDate(): unknown {
   }
   const { prototype, parse, UTC } = RealDate;
   return Object.freeze(Object.assign(JumpingDate, { prototype, parse, UTC, now: Object.freeze(now) }));
+}
+
+/** Returns a frozen replacement for the global `Temporal`. */
+export function createJumpingTemporal(): unknown {
+  const { timeZoneId } = Temporal.Now;
+  const instant = (): Temporal.Instant => Temporal.Instant.fromEpochMilliseconds(now());
+  const zoned = (zone: Temporal.TimeZoneLike = timeZoneId()) => instant().toZonedDateTimeISO(zone);
+  const Now: typeof Temporal.Now = {
+    timeZoneId,
+    instant,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone) => zoned(zone).toPlainTime(),
+  };
+  for (const each of [Now, ...Object.values(Now)]) Object.freeze(each);
+  return Object.freeze(
+    Object.create(Object.prototype, { ...Object.getOwnPropertyDescriptors(Temporal), Now: { value: Now } }),
+  );
 }

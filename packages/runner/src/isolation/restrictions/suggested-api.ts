@@ -5,7 +5,8 @@ export const explainMissingApi = (used: string): string => problemText('api', { 
 function suggestApi(used: string): string {
   if (/^process\.(exit|reallyExit|abort|kill|exitCode)$/.test(used)) return problemText('api-exit');
   if (/^(setTimeout|setInterval|setImmediate|clear\w+)$/.test(used)) return problemText('api-timer');
-  if (/^(performance|Performance|Temporal)/.test(used)) return problemText('api-clock');
+  if (/^(performance|Performance)/.test(used)) return problemText('api-clock');
+  if (/^Temporal/.test(used)) return problemText('api-temporal');
   if (/^(crypto|Crypto)/.test(used)) return problemText('api-random');
   if (/^(fetch|WebSocket|BroadcastChannel)/.test(used)) return problemText('api-network');
   if (/^Proxy/.test(used)) return problemText('api-proxy');
