@@ -73,10 +73,15 @@ export const inOrder =
 /** In a longer list of events, repeated rounds are left out. */
 const maxFullEvents = 12;
 
-/** Returns the events that the report shows. `deciding` is the text of the event to mark. */
-export function toEvents(lines: readonly string[], deciding?: string, kindOf = withoutNumbers): EventLine[] {
-  const kinds = lines.map((text) => ({ text, kind: text === deciding ? text : kindOf(text) }));
-  const shown = shortenTrace(lines.length > maxFullEvents ? collapseRounds(kinds) : lines, maxEventLines);
-  const marked = deciding === undefined ? -1 : shown.lastIndexOf(deciding);
-  return shown.map((text, i) => ({ text, ...(i === marked && { role: 'deciding' }) }));
+/** Returns the events that the report shows. The event with the text `kept` always stays, and gets `role`. */
+export function toEvents(
+  lines: readonly string[],
+  kept?: string,
+  kindOf = withoutNumbers,
+  role: EventLine['role'] = 'deciding',
+): EventLine[] {
+  const kinds = lines.map((text) => ({ text, kind: text === kept ? text : kindOf(text) }));
+  const shown = shortenTrace(lines.length > maxFullEvents ? collapseRounds(kinds) : lines, maxEventLines, kept);
+  const marked = kept === undefined ? -1 : shown.lastIndexOf(kept);
+  return shown.map((text, i) => ({ text, ...(i === marked && { role }) }));
 }

@@ -87,6 +87,6 @@ export async function checkCallsWithoutEvents(page: Page, url: string): Promise<
   const failsOnce = correct.replace('a.height + b.height', '$& + (calls++ === 0 ? 1 : 0)');
   await gradeText(page, url, step, `let calls = 0;\n${failsOnce}`);
   await show.click();
-  await page.getByText('This failure could not be repeated').waitFor();
+  await page.getByText('The values could not be recorded').waitFor();
   expect(await page.locator('.line-values').count()).toBe(0);
 }

@@ -1,52 +1,77 @@
 /** Formats a failing run call by call: the event, the lines of the call with all their values, and what the event changed. */
 import type { CallValues } from '@weekend/grading/code-lines';
+import { language } from '@weekend/messages/language';
 import { t } from '@weekend/messages/t';
-import type { Shape } from '@weekend/protocol';
 import { findReportedCall } from '@weekend/runner/debug/fetch-calls';
-import { explainCall, nameCall } from '@weekend/runner/grade/explain-values';
-import { colorize, wrapText } from '@weekend/system/terminal/text';
-import { type Step, steps } from '@weekend/trace-view/text';
+import { nameCall } from '@weekend/runner/grade/explain-values';
+import { orderedLines } from '@weekend/runner/grade/ordered-lines';
+import { colorize, fitLine, stripControlCharacters, wrapText } from '@weekend/system/terminal/text';
+import { steps } from '@weekend/trace-view/text';
+import { describeEvent } from '@weekend/trace-view/words';
 import type { Failure } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
+import { numberEvents } from '../grade/failure-lines.ts';
 import { sourceLines } from './execution-lines.ts';
 import { findRunFormatter } from './run-formatter.ts';
-import { effectLines, formatCall, outputLines, stateLines, stepHeading } from './step-lines.ts';
+import { formatCall, formatStateValue, outcomeLines, outputLines } from './step-lines.ts';
 
 /** One call, or an event in which none of the student's code ran. */
 export interface Frame {
-  /** Missing in a stage without events, and for the first start of a node. */
-  step?: Step<Shape> | undefined;
-  call?: CallValues;
-  stepHeading: string[];
-  callHeading: string[];
+  call?: CallValues | undefined;
+  /** The index of the event in the trace. Missing in a stage without events. */
+  event: number | undefined;
+  /** Names the call. Empty without a call. */
+  title: string[];
+  /** Describes the event, with its number if the report lists it. */
+  sentence: string[];
+  /** Returns what the event changed, saved and sent. Empty unless this is the last frame of the event. */
+  outcome(): string[];
 }
 
 /** The output for a pipe has the values of this many calls. */
 const maxPlainCalls = 50;
 
-export function framesOf(stage: Stage, { trace = [], calls = [] }: Failure): Frame[] {
-  const all = steps(trace, findRunFormatter(stage));
-  const ofSteps = new Map(all.map((step, i) => [step.event, { step, stepHeading: stepHeading(step, i, all.length) }]));
-  const ofCalls = calls.map((call, i): Frame => {
-    const title = t('calls-heading', { number: i + 1, count: calls.length, call: nameCall(call) });
-    const callHeading = wrapText(title, '  ').map((line) => colorize('bold', line));
-    return { stepHeading: [], ...ofSteps.get(call.turn?.event ?? -1), call, callHeading };
-  });
-  const withCalls = new Set(ofCalls.map(({ step }) => step));
-  const others = [...ofSteps.values()].flatMap((each) =>
-    withCalls.has(each.step) ? [] : { ...each, callHeading: [] },
-  );
-  const eventOf = ({ step, call }: Frame): number => step?.event ?? call?.turn?.event ?? trace.length;
-  return [...ofCalls, ...others].sort((a, b) => eventOf(a) - eventOf(b));
+export function framesOf(stage: Stage, { trace = [], calls = [], explanation }: Failure): Frame[] {
+  const all = new Map(steps(trace, findRunFormatter(stage), formatStateValue).map((step) => [step.event, step]));
+  const changing = [...new Set([...all.values()].flatMap(({ changes }) => changes.map(({ path }) => path)))];
+  const reported = explanation ? numberEvents(explanation) : [];
+  const eventLines = (event = -1): string[] => {
+    const { text, setUp } = all.get(event) ?? {};
+    const listed = reported.find((each) => each.event === event);
+    const sentence = listed
+      ? t('calls-event', { number: listed.number ?? 0, text: listed.text })
+      : ((trace[event] && describeEvent(trace[event], language())) ?? text);
+    return [
+      ...(sentence ? wrapText(stripControlCharacters(sentence)) : []),
+      ...(setUp ? [colorize('dim', fitLine(setUp))] : []),
+    ];
+  };
+
+  const withCalls = new Set(calls.map(({ turn }) => turn?.event));
+  const others = [...all.keys()].flatMap((event) => (withCalls.has(event) ? [] : { call: undefined, event }));
+  return [...calls.map((call) => ({ call, event: call.turn?.event })), ...others]
+    .sort((a, b) => (a.event ?? trace.length) - (b.event ?? trace.length))
+    .map(({ call, event }, i, frames) => {
+      const step = event === frames[i + 1]?.event ? undefined : all.get(event ?? -1);
+      const name = call && { number: calls.indexOf(call) + 1, count: calls.length, call: nameCall(call) };
+      const title = name ? wrapText(t('calls-heading', name)).map((line) => colorize('bold', line)) : [];
+      return {
+        call,
+        event,
+        title,
+        sentence: eventLines(event),
+        outcome: () => (step ? outcomeLines(step, changing) : []),
+      };
+    });
 }
 
-/** Of a line that ran more than `maxRuns` times, keeps the first and the last runs. */
-export function callLines(call: CallValues, columns?: number, maxRuns = Number.POSITIVE_INFINITY): string[] {
-  const lines = explainCall(call).map(({ runs, ...line }) => {
-    if (runs.length <= maxRuns + 1) return { ...line, runs };
-    const gap = t('calls-more-runs', { count: runs.length - maxRuns });
-    return { ...line, runs: [...runs.slice(0, maxRuns / 2), gap, ...runs.slice(-maxRuns / 2)] };
-  });
+/** With `gap`, a long loop keeps its first and last passes, and this text replaces the others. */
+export function callLines(
+  call: CallValues,
+  gap?: 'calls-more-runs' | 'calls-omitted-runs',
+  columns?: number,
+): string[] {
+  const lines = orderedLines(call, gap && ((count) => t(gap, { count })));
   const cut = call.isCut ? wrapText(t('calls-cut'), '        ', columns) : [];
   return [...sourceLines(lines, columns), ...cut, ...outputLines(call.printed, '        ')];
 }
@@ -59,15 +84,16 @@ export function missingCallLines({ kind, calls }: Failure): string[] {
 
 /** Returns all events, with the values of the last calls up to the report's. */
 export function plainRunLines(stage: Stage, failure: Failure): string[] {
-  const { calls = [] } = failure;
+  const { calls = [], trace = [] } = failure;
   const shown = calls.slice(0, findReportedCall(failure) + 1).slice(-maxPlainCalls);
-  const lines = framesOf(stage, failure).flatMap(({ step, call, stepHeading, callHeading }, i, frames) => {
-    const before = step !== frames[i - 1]?.step ? stepHeading : [];
-    const after = step && step !== frames[i + 1]?.step ? [...effectLines(step), ...stateLines(step), ''] : [];
-    if (call && shown.includes(call)) return [...before, ...callHeading, ...callLines(call), ...(step ? after : [''])];
-    const own = step?.calls?.find(({ number }) => number === call?.number);
+  const lines = framesOf(stage, failure).flatMap(({ call, event = -1, title, sentence, outcome }) => {
+    const heading = [...title, ...sentence];
+    if (call && shown.includes(call)) return [...heading, ...callLines(call, 'calls-omitted-runs'), ...outcome(), ''];
+    const traced = trace[event];
+    if (!traced) return [];
+    const own = 'calls' in traced ? traced.calls?.find(({ number }) => number === call?.number) : undefined;
     const brief = own ? formatCall(own).flatMap((text) => wrapText(text, '        ')) : [];
-    return [...before, ...brief, ...outputLines(own?.printed ?? [], '        '), ...after];
+    return [...heading, ...brief, ...outputLines(own?.printed ?? [], '        '), ...outcome(), ''];
   });
   const count = calls.length - shown.length;
   return [...lines, ...(count > 0 ? [...wrapText(t('calls-left-out', { count })), ''] : missingCallLines(failure))];

@@ -9,6 +9,6 @@ test('a long old value does not hide the new one', () => {
   const change = { path: 'role', before: { votes: Array(30).fill('n1') }, after: { kind: 'follower' } };
   expect(changeLines([change], 1, '  ')).toEqual([
     expect.stringMatching(/^ {2}role: .*…$/),
-    '    → {"kind":"follower"}',
+    '    → {kind: "follower"}',
   ]);
 });

@@ -1,6 +1,6 @@
 /** Tests the view of a failing run, and its text for a pipe. */
 import { stripVTControlCharacters } from 'node:util';
-import type { CallValues } from '@weekend/grading/code-lines';
+import type { CallValues, LineRun } from '@weekend/grading/code-lines';
 import type { Shape, Trace } from '@weekend/protocol';
 import { displayWidth } from '@weekend/system/terminal/text';
 import type { Failure } from '@weekend/workshop/grade';
@@ -14,7 +14,19 @@ const stage = findStage('gossip');
 
 function callOf(number: number, texts: string[], event?: number): CallValues {
   const place = { file: 'gossip.ts', line: 7 };
-  const runs = texts.map((text) => ({ repetitions: [], inputs: [{ kind: 'value' as const, text }], results: [] }));
+  const runs = texts.map((each, order): LineRun => {
+    const [label = '', text = ''] = each.split(' = ');
+    const repetitions = texts.length > 1 ? [{ kind: 'pass' as const, number: order + 1, count: texts.length }] : [];
+    return {
+      order,
+      depth: 0,
+      lines: [7],
+      repetitions,
+      begins: true,
+      inputs: [{ kind: 'value', label, text }],
+      results: [],
+    };
+  });
   const turn = event === undefined ? {} : { turn: { event, node: 'n1' } };
   return { name: 'f', number, ...turn, lines: [{ ...place, text: 'x++;' }], printed: [], rows: [{ ...place, runs }] };
 }
@@ -44,18 +56,36 @@ function screenAfter(failure: Failure, ...keys: Key[]): string {
 test('starts at the report’s call, and moves by call or by event', () => {
   const trace = [1, 2, 3, 4].map((at) => ({ kind: 'crash', at, node: `n${at}` })) as unknown as Trace<Shape>;
   const calls = [callOf(10, ['x = 1'], 0), callOf(11, ['x = 2'], 2), callOf(12, ['x = 3'], 3)];
-  const failure = failureOf({ trace, calls, values: calls[1] as CallValues });
-  expect(screenAfter(failure)).toMatch(/^3\/4 .*Call 2 of 3: f at n1.*↳ x = 2/s);
-  expect(screenAfter(failure)).not.toContain('✘ the rule');
-  expect(screenAfter(failure, 'previous', 'previous')).toMatch(/^1\/4 .*↳ x = 1/s);
-  expect(screenAfter(failure, 'up')).toMatch(/^2\/4 [^↳]*$/);
-  expect(screenAfter(failure, 'first', 'next', 'next', 'next')).toMatch(/↳ x = 3.*✘ the rule/s);
+  const events = [{ text: 'First.', event: 0 }, { text: '… 1 event' }, { text: 'Third.', event: 2 }];
+  const explanation = { events } as unknown as Failure['explanation'];
+  const failure = failureOf({ trace, calls, values: calls[1] as CallValues, explanation });
+  expect(screenAfter(failure)).toMatch(/^Call 2 of 3: f at n1\nEvent 2: Third\.\n.*↳ x = 2/s);
+  expect(screenAfter(failure, 'previous', 'previous')).toMatch(/^Call 1 .*Event 1: First\..*↳ x = 1/s);
+  // The report does not list this event, so it has no number.
+  expect(screenAfter(failure, 'up')).toMatch(/^n2 crashes[^↳]*$/);
+  expect(screenAfter(failure, 'first', 'next', 'next', 'next')).toMatch(/↳ x = 3/);
+  expect(screenAfter(failure, 'next', 'down')).toMatch(/^✘ the rule/);
+});
+
+test('only the last call of an event says what the event did, and the state has only the fields that change', () => {
+  const stateWith = (size: number) => ({ me: 'n1', store: { size, unused: 'x'.repeat(60) } });
+  const trace = [
+    { kind: 'boot', at: 0, node: 'n1', saved: {}, state: stateWith(0) },
+    { kind: 'timer', at: 1, node: 'n1', timer: 'tick', state: stateWith(1) },
+    { kind: 'save', at: 1, node: 'n1', changes: { size: 1 } },
+  ] as unknown as Trace<Shape>;
+  const failure = failureOf({ trace, calls: [callOf(0, ['x = 1'], 1), callOf(1, ['x = 2'], 1)] });
+  expect(screenAfter(failure)).toMatch(
+    /↳ x = 2.*store.size: 0 → 1\n +saves size=1\n +State of n1: store.size = 1\n\n/s,
+  );
+  expect(screenAfter(failure, 'previous')).not.toContain('size');
 });
 
 test('each pass of a long loop can be reached', () => {
   const passes = Array.from({ length: 40 }, (_, i) => `i = ${i};`);
   const failure = failureOf({ calls: [callOf(0, passes)] });
-  expect(screenAfter(failure)).toMatch(/i = 2;\n.*34 more.*\n.*i = 37;/);
+  expect(screenAfter(failure)).toMatch(/i = 1;\n.*36 more. Press a.*\n.*i = 38;/);
+  expect(plainRunLines(stage, failure).join('\n')).toMatch(/i = 1;\n.*36 more\n.*i = 38;/);
   const pages = [screenAfter(failure, 'all'), screenAfter(failure, 'all', 'down')].join();
   for (const pass of passes) expect(pages).toContain(pass);
 });
@@ -72,7 +102,7 @@ test('a pipe gets the values of the last 50 calls up to the report’s', () => {
   expect(plainRunLines(stage, failureOf({ calls: calls.slice(0, 50) })).join()).not.toContain('left out');
 });
 
-test('only a failure with a run says that it could not be repeated', () => {
-  expect(plainRunLines(stage, failureOf({})).join()).toContain('could not be repeated');
-  expect(plainRunLines(stage, failureOf({ kind: 'not-written' })).join()).not.toContain('could not be repeated');
+test('only a failure with a run says that its values could not be recorded', () => {
+  expect(plainRunLines(stage, failureOf({})).join()).toContain('could not be recorded');
+  expect(plainRunLines(stage, failureOf({ kind: 'not-written' })).join()).not.toContain('could not be recorded');
 });

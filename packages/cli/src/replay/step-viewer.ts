@@ -4,15 +4,10 @@ import { findReportedCall } from '@weekend/runner/debug/fetch-calls';
 import { colorize, truncate, wrapText } from '@weekend/system/terminal/text';
 import type { Failure } from '@weekend/workshop/grade';
 import type { Stage } from '@weekend/workshop/stages';
-import { joinParts } from '../grade/sections.ts';
 import { splitPages } from '../watch/fit-window.ts';
 import { type Key, onKeys } from '../watch/keys.ts';
 import { openScreen } from '../watch/screen.ts';
 import { callLines, type Frame, framesOf, missingCallLines } from './call-lines.ts';
-import { effectLines, stateLines } from './step-lines.ts';
-
-/** A line shows this many passes, until the student asks for all. */
-const maxRuns = 6;
 
 export class StepViewer {
   readonly #failure: Failure;
@@ -26,13 +21,14 @@ export class StepViewer {
   /** Starts at the report's call. `closeKey` names the key with which the caller closes the view. */
   constructor(stage: Stage, failure: Failure, closeKey: string) {
     this.#failure = failure;
-    this.#frames = framesOf(stage, failure);
+    const sentence = [colorize('red', `✘ ${failure.rule}`), ...wrapText(failure.message)];
+    this.#frames = [...framesOf(stage, failure), { event: undefined, title: [], sentence, outcome: () => [] }];
     this.#closeKey = closeKey;
     const reported = failure.calls?.[findReportedCall(failure)];
     this.#index = Math.max(0, reported ? this.#frames.findIndex(({ call }) => call === reported) : 0);
   }
 
-  /** After the last page of a frame comes the next frame. */
+  /** After the last page of a frame comes the next frame. The last one has the broken rule. */
   press(key: Key): void {
     const [frames, index] = [this.#frames, this.#index];
     if (key === 'enter' || key === 'down' || key === 'page') this.#turnPage(1);
@@ -44,17 +40,15 @@ export class StepViewer {
     if (key === 'all') this.#showsAllRuns = !this.#showsAllRuns;
   }
 
-  /** Returns the text of a window. The headings and the keys are always in view. */
+  /** Returns the text of a window. The call's name and the keys are always in view. */
   render(rows: number, columns: number): string[] {
-    const { step, call, stepHeading = [], callHeading = [] } = this.#frames[this.#index] ?? {};
-    const { rule, message } = this.#failure;
-    const isLast = this.#index === this.#frames.length - 1;
-    const heading = [...missingCallLines(this.#failure), ...stepHeading, ...callHeading];
-    const body = joinParts([
-      call ? callLines(call, columns, this.#showsAllRuns ? undefined : maxRuns) : [],
-      step ? [...effectLines(step), ...stateLines(step)] : [],
-      isLast ? [colorize('red', `✘ ${rule}`), ...wrapText(message, '', columns)] : [],
-    ]);
+    const frame = this.#frames[this.#index];
+    const heading = [...missingCallLines(this.#failure), ...(frame?.title ?? [])];
+    const body = [
+      ...(frame?.sentence ?? []),
+      ...(frame?.call ? callLines(frame.call, this.#showsAllRuns ? undefined : 'calls-more-runs', columns) : []),
+      ...(frame?.outcome() ?? []),
+    ];
     const room = Math.max(1, rows - heading.length - 1);
     const pages = splitPages(body, { rows: room, columns });
     this.#pageCount = Math.max(1, pages.length);
@@ -96,7 +90,7 @@ export async function showSteps(stage: Stage, failure: Failure): Promise<void> {
   const draw = (): void => screen.draw((rows, columns) => viewer.render(rows, columns));
   const { promise: quit, resolve } = Promise.withResolvers<void>();
   const stopReading = onKeys((key) => {
-    if (key === 'quit') return resolve();
+    if (key === 'quit' || key === 'close') return resolve();
     viewer.press(key);
     draw();
   });

@@ -59,6 +59,7 @@ export function createControls({ session, display, course, countHint, hasList, f
   const actions: Partial<Record<Action, () => void>> = {
     quit: stop,
     enter,
+    close: () => session.closeReport(),
     next: () => open(session.goOn()),
     stages: () => showList(hasList ? session.stage : undefined),
     all: () => display.toggleAll(),
@@ -74,7 +75,7 @@ export function createControls({ session, display, course, countHint, hasList, f
   };
 
   const onReportKey = (key: Key): void => {
-    if (key !== 'values' && key !== 'quit' && display.pressInViewer(key)) return;
+    if (key !== 'values' && key !== 'close' && key !== 'quit' && display.pressInViewer(key)) return;
     if (typeof key === 'number' || ['next', 'stages', 'all', 'step', 'hint', 'quit'].includes(key))
       session.closeReport();
     if (typeof key === 'number') display.answerQuestion(key);

@@ -51,7 +51,7 @@ describe('a scenario', () => {
       for (let line = 0; line < 100_000; line += 1) scenario.record(`${line}`);
       check(false, 'run-fails');
     });
-    expect(broken?.story.length).toBe(1_000);
+    expect(broken?.story.length).toBe(2_000);
   });
 
   test('throws errors of the grader', async () => {

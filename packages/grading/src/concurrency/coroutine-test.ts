@@ -20,8 +20,8 @@ import type { en } from './texts/en.ts';
 
 export type Test = MilestoneTest<Concurrency>;
 
-/** A recorded event. It is an object, so that a mistake can name it: `throw failure(…).at(line)`. */
-export type Line = { text: string };
+/** A recorded event. It is an object, so that a mistake can name it: `throw failure(…).at(line)`. An end that has not happened has the `start` of its call. */
+export type Line = { text: string; start?: Line | undefined };
 
 export class Coroutine<T> {
   /** The student's function that the coroutine runs. */
@@ -106,6 +106,7 @@ export class CoroutineTest implements AsyncScenario {
   /** Starts a function of the student and watches it. `onEnd` can return an event for its end. */
   start<T>(name: string, act: () => Promise<T>, onEnd?: (status: Settled<T>) => string | undefined): Coroutine<T> {
     const coroutine = new Coroutine<T>(name);
+    coroutine.end.start = this.lines.at(-1);
     watchCall(act, (status) => {
       coroutine.status = status;
       const text = onEnd?.(status);
@@ -133,14 +134,16 @@ export class CoroutineTest implements AsyncScenario {
   report(failed?: CheckFailed): FailureReport {
     const deciding = this.lines.indexOf(failed?.event as Line);
     const visible = this.visible ?? (deciding < 0 ? this.lines : this.lines.slice(0, deciding + 1));
-    return { story: textsOf(this.lines), events: toEvents(textsOf(visible), this.lines[deciding]?.text) };
+    const kept = this.lines[deciding] ?? (failed?.event as Line | undefined)?.start;
+    const events = toEvents(textsOf(visible), kept?.text, undefined, deciding < 0 ? 'named' : 'deciding');
+    return { story: textsOf(this.lines), events };
   }
 }
 
 const textsOf = (lines: readonly Line[]): string[] => lines.map(({ text }) => text);
 
-/** The maximum number of recorded events. Without a limit, an endless loop could fill the memory. */
-const maxEvents = 1_000;
+/** The maximum number of recorded events. Without a limit, an endless loop could fill the memory. The longest test has 1,300. */
+const maxEvents = 2_000;
 
 /** Returns a test that runs one scenario. */
 export const testOf =

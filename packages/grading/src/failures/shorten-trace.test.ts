@@ -7,6 +7,17 @@ const numbered = <T>(count: number, event: (i: number) => T): T[] => Array.from(
 /** Returns events with different texts. */
 const different = (count: number): string[] => numbered(count, (i) => `event ${String.fromCharCode(97 + i)}`);
 
+test('a story that is cut keeps the named event, wherever it is', () => {
+  const story = Array.from({ length: 40 }, (_, i) => 'x'.repeat(i + 1));
+  for (const named of story) {
+    const short = shortenTrace(story, 19, named);
+    expect(short).toContain(named);
+    expect(short.length).toBeLessThanOrEqual(19);
+    const counts = short.map((line) => Number(/\d+/.exec(line)?.[0] ?? 1));
+    expect(counts.reduce((sum, count) => sum + count)).toBe(40);
+  }
+});
+
 test('a short trace is unchanged, including equal lines', () => {
   const story = numbered(19, (i) => `${i} ms: somebody reads ${i}`);
   expect(shortenTrace(story, 19)).toEqual(story);

@@ -14,18 +14,21 @@ export interface Line {
   kind: string;
 }
 
-/** Returns a short trace unchanged. In a long one, repeated rounds are replaced by their number, and then the middle is cut. */
-export function shortenTrace(story: readonly string[], most: number): string[] {
+/**
+ * Returns a short trace unchanged. In a long one, repeated rounds are replaced by their number, and then the middle is cut.
+ * The line `kept` always stays.
+ */
+export function shortenTrace(story: readonly string[], most: number, kept?: string): string[] {
   if (story.length <= most) return [...story];
-  const lines = collapseRounds(story.map((text) => ({ text, kind: withoutNumbers(text) })));
+  const lines = collapseRounds(story.map((text) => ({ text, kind: text === kept ? text : withoutNumbers(text) })));
   if (lines.length <= most) return lines;
+  const gap = (count: number): string[] => (count > 0 ? [commonEvent('more-events', { count })] : []);
   const head = Math.floor((most - 1) / 3);
-  const tail = most - 1 - head;
-  return [
-    ...lines.slice(0, head),
-    commonEvent('more-events', { count: lines.length - head - tail }),
-    ...lines.slice(-tail),
-  ];
+  const end = lines.length - (most - 1 - head);
+  const at = kept === undefined ? -1 : lines.lastIndexOf(kept);
+  const middle =
+    at >= head && at < end ? [...gap(at - head + 2), lines[at] as string, ...gap(end - at - 1)] : undefined;
+  return [...lines.slice(0, middle ? head - 2 : head), ...(middle ?? gap(end - head)), ...lines.slice(end)];
 }
 
 /** Keeps the first and the last of several equal rounds. */

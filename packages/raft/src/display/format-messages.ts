@@ -2,9 +2,12 @@
 import type { Answer, ClientOperation, RequestId } from '../kv/client-messages.ts';
 import type { Message } from '../messages.ts';
 import type { Raft, State } from '../state.ts';
+import { formatEntry } from './format-entry.ts';
 
 export const formatRaft = {
   message: describe,
+
+  value: formatEntry,
 
   /** The term of a message, shown beside its sender. */
   stamp: (message: Message): string => ('term' in message ? `@${message.term}` : ''),

@@ -1,5 +1,5 @@
 /** Formats the values of a call in the reader's language. The report, `replay` and the pages all use this file. */
-import type { CallValues, CodeLine, LineRun, ValuePart, ValueRow } from '@weekend/grading/code-lines';
+import type { CallValues, CodeLine, LineRun, Repetition, ValuePart, ValueRow } from '@weekend/grading/code-lines';
 import { t } from '@weekend/messages/t';
 import type { Explanation } from '@weekend/workshop/grade';
 
@@ -10,23 +10,52 @@ export function withValues(
 ): Pick<Explanation, 'code' | 'valuesFrom'> {
   if (!call) return { code };
   const lines = code.lines.map((each): CodeLine => {
-    if (!call.lines.some((own) => isSameLine(own, each))) return { ...each, isFromOtherCall: true };
-    const row = call.rows.find((own) => isSameLine(own, each));
-    return row ? { ...each, values: formatRow(row) } : each;
+    const own = call.lines.find((other) => isSameLine(other, each));
+    if (!own) return { ...each, isFromOtherCall: true };
+    const row = call.rows.find((other) => isSameLine(other, each));
+    return { ...each, ...(own.acts && { acts: true }), ...(row && { values: formatRow(row) }) };
   });
   return { code: { ...code, lines }, valuesFrom: { ...call, text: describeLastCall(call) } };
 }
 
-/** Returns the lines of a call, each with one text per run: per pass of a loop, or per call of a helper. */
-export const explainCall = ({ lines, rows }: CallValues): (CodeLine & { runs: string[] })[] =>
-  lines.map((each) => ({ ...each, runs: rows.find((row) => isSameLine(row, each))?.runs.map(formatRun) ?? [] }));
+/** `runs` has one text per pass of a loop, or per call of a helper. */
+export type ExplainedLine = CodeLine & { runs: string[] };
+
+export type PlacedRun = LineRun & Omit<ValueRow, 'runs'>;
+
+/** Returns the runs of all lines in the order in which they began. */
+export const listRuns = ({ rows }: CallValues): PlacedRun[] =>
+  rows.flatMap(({ runs, ...place }) => runs.map((run) => ({ ...run, ...place }))).sort((a, b) => a.order - b.order);
+
+/** Returns each line of a call once, with all its runs that have values. */
+export function explainCall(call: CallValues): ExplainedLine[] {
+  const shown = withoutRepeatedObjects(listRuns(call)).filter((run) => run.inputs.length + run.results.length > 0);
+  const runsOf = (line: CodeLine): string[] => shown.flatMap((run) => (isSameLine(run, line) ? formatRun(run) : []));
+  return call.lines.map((each) => ({ ...each, runs: runsOf(each) }));
+}
+
+/** Leaves out each object that a run uses, if the latest value with its label looks the same. `message` also shows `message.entries`. */
+export function withoutRepeatedObjects<Run extends LineRun>(runs: readonly Run[]): Run[] {
+  const latest = new Map<string, string>();
+  const isNew = ({ kind, label, text, isObject }: ValuePart): boolean => {
+    const [, owner = '', field] = /^(\w+)\.(\w+)$/.exec(label) ?? [];
+    const isSame = latest.has(label) ? latest.get(label) === text : latest.get(owner)?.includes(`${field}: ${text}`);
+    if (kind === 'value') latest.set(label, text);
+    return !(isObject && isSame);
+  };
+  return runs.map((run) => {
+    const inputs = run.inputs.filter(isNew);
+    run.results.forEach(isNew);
+    return { ...run, inputs };
+  });
+}
 
 export const isSameLine = (a: Pick<CodeLine, 'file' | 'line'>, b: Pick<CodeLine, 'file' | 'line'>): boolean =>
   a.file === b.file && a.line === b.line;
 
 /** Returns a name such as `sendEntries with peer = "n2" at n1`. */
 export function nameCall({ name, argument, turn, hasLaterCode }: CallValues): string {
-  const call = argument ? t('values-call-with', { name, argument }) : name;
+  const call = argument ? t('values-call-with', { name, argument: formatPart(argument) }) : name;
   if (turn) return t('values-call-at', { call, node: turn.node });
   return hasLaterCode ? t('values-call-and-later', { call }) : call;
 }
@@ -35,15 +64,17 @@ const describeLastCall = (call: CallValues): string => t('values-last', { call: 
 
 /** The second run is in the same pass of each outer loop as the first one. */
 const formatRow = ({ runs }: ValueRow): string =>
-  runs.map((run, i) => formatRun({ ...run, repetitions: run.repetitions.slice(i === 0 ? 0 : -1) })).join('; ');
+  runs.map((run, i) => formatRun(run, run.repetitions.slice(i === 0 ? 0 : -1))).join('; ');
 
-/** Returns a text such as `pass 2 of 3: match = 4, index = 3 → true`. */
-function formatRun({ repetitions, inputs, results }: LineRun): string {
+/** Returns a text such as `pass 2 of 3: match = 4, index = 3 → the condition is true`. */
+export function formatRun(run: LineRun, repetitions: readonly Repetition[] = run.repetitions): string {
   const place = repetitions.map(({ kind, number, count }) => t(`values-${kind}`, { number, count })).join(', ');
-  const sides = [inputs, results].filter((parts) => parts.length > 0);
+  const sides = [run.inputs, run.results].filter((parts) => parts.length > 0);
   const text = sides.map((parts) => parts.map(formatPart).join(', ')).join(' → ');
-  return place ? `${place}: ${text}` : text;
+  return [place, text].filter((part) => part).join(': ');
 }
 
-const formatPart = ({ kind, text }: ValuePart): string =>
-  kind === 'value' ? text : t(`values-${kind}`, { value: text });
+function formatPart({ kind, label, text }: ValuePart): string {
+  if (kind === 'field') return `${label}: ${text}`;
+  return kind === 'value' ? `${label} = ${text}` : t(`values-${kind}`, { value: text });
+}

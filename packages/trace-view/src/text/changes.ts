@@ -8,22 +8,32 @@ export interface Change {
   after?: unknown;
 }
 
-/** Returns the outermost differences: a new, removed or replaced object counts as one change. */
-export function changes(before: unknown, after: unknown): Change[] {
-  return [...differing(before, after, '')];
+/** Returns the outermost differences: a new, removed or replaced object counts as one change. So does a value that `isWhole`. */
+export function changes(before: unknown, after: unknown, isWhole?: (value: unknown) => boolean): Change[] {
+  return [...differing(before, after, '', isWhole)];
 }
 
-function* differing(before: unknown, after: unknown, path: string): Generator<Change> {
+function* differing(
+  before: unknown,
+  after: unknown,
+  path: string,
+  isWhole?: (value: unknown) => boolean,
+): Generator<Change> {
   // Skips equal parts without building their paths, because a state can contain a long log.
   if (findDifference(before, after, '') === undefined) return;
   const kind = kindOf(before);
-  if (kind === 'value' || kind !== kindOf(after) || isAnother(before, after)) {
+  if (kind === 'value' || kind !== kindOf(after) || isAnother(before, after) || (isWhole?.(before) && isWhole(after))) {
     yield { path, ...(before !== undefined && { before }), ...(after !== undefined && { after }) };
     return;
   }
   const [old, now] = [before, after] as [Record<string, unknown>, Record<string, unknown>];
   for (const key of new Set([...Object.keys(old), ...Object.keys(now)]))
-    yield* differing(old[key], now[key], kind === 'array' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`);
+    yield* differing(
+      old[key],
+      now[key],
+      kind === 'array' ? `${path}[${key}]` : path === '' ? key : `${path}.${key}`,
+      isWhole,
+    );
 }
 
 function kindOf(value: unknown): 'array' | 'object' | 'value' {

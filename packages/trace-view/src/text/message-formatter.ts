@@ -10,6 +10,8 @@ export interface MessageFormatter<S extends Shape> {
   node?(state: S['State']): string;
   /** Returns the name of a timer event, for example `timeout`. */
   timer?(timer: S['Timer']): string;
+  /** Returns the short form of a value, such as a log entry, or undefined if it has none. `format` formats a part of the value. */
+  value?(value: unknown, format: (part: unknown) => string): string | undefined;
   /** Returns true for events of normal operation. They can be left out. */
   isRoutine?(event: { kind: 'message'; message: S['Message'] } | { kind: 'timer'; timer: S['Timer'] }): boolean;
 }

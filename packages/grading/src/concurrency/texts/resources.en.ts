@@ -68,7 +68,7 @@ export const resources = {
     hint:
       values.receives === 0
         ? 'How does your `send` decide that the channel is full? Does each channel have its own values and its own `capacity`?'
-        : '`receive` makes room for a value. Which line then wakes the sender that has waited longest?',
+        : 'How does your `send` decide that the channel is full? If it was full, which line of `receive` wakes the sender that has waited longest?',
   }),
   'send-after-close': ({ send, hangs }: { send: string; hangs: boolean }) => ({
     found: `The test closed the channel, and then called \`${send}\`. This call ${hangs ? 'kept waiting' : 'succeeded'}.`,

@@ -47,7 +47,7 @@ export const resources: MistakesTranslation<typeof en> = {
     hint:
       receives === 0
         ? '`send` は、チャネルが満杯かどうかをどう判断しますか。値と `capacity` は、チャネルごとに別ですか。'
-        : '`receive` は空きを作ります。そのとき、いちばん長く待っている送り手を起こすのはどの行ですか。',
+        : '`send` は、チャネルが満杯かどうかをどう判断しますか。満杯だった場合、いちばん長く待っている送り手を起こすのは `receive` のどの行ですか。',
   }),
   'send-after-close': ({ send, hangs }) => ({
     found: `テストはチャネルを閉じた後、\`${send}\` を呼び出しました。この呼び出しは${hangs ? '待ち続けました' : '成功しました'}。`,

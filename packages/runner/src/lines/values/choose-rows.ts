@@ -30,10 +30,10 @@ export function rankRows(all: readonly StatementRun[]): ValueRow[] {
 }
 
 /** Leaves out promises, the framework's own forms, and objects, also in a list, that the statement only passes on. */
-function isBrief({ site, text, kind }: Observation): boolean {
-  if (text === '' || text.includes('[Promise]') || kind === 'tail') return false;
+function isBrief({ site, text, kind, hasPromise, hasFields }: Observation): boolean {
+  if (text === '' || hasPromise || kind === 'tail') return false;
   if (site.role === 'returns' && text === 'undefined') return false;
-  return kind === 'primitive' || !text.includes('{') || !/^(parameter|name|field)$/.test(site.role);
+  return !hasFields || !/^(parameter|name|field)$/.test(site.role);
 }
 
 /** Returns by how many statements a run falls behind a comparison at the same place. */

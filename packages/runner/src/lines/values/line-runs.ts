@@ -7,6 +7,8 @@ export interface StatementRun {
   scope: Scope;
   /** The last line with a value, if the statement has several lines. */
   line: number;
+  /** The position of its first observation. */
+  order: number;
   observations: Observation[];
 }
 
@@ -14,7 +16,7 @@ export interface StatementRun {
 export function groupByStatement(log: readonly Observation[]): StatementRun[] {
   const runs = new Set<StatementRun>();
   const latest = new Map<Scope | undefined, StatementRun>();
-  for (const each of log) {
+  for (const [order, each] of log.entries()) {
     const { scope, site } = each;
     // The test of a loop belongs to the pass that it allows.
     const owner = site.role === 'pass' && isTested(latest.get(scope.parent)) ? scope.parent : scope;
@@ -22,7 +24,7 @@ export function groupByStatement(log: readonly Observation[]): StatementRun[] {
     const continues = open?.observations.every(
       (other) => other.site.statement === site.statement && other.site !== site,
     );
-    const run = open && continues ? open : { scope, line: 0, observations: [] };
+    const run = open && continues ? open : { scope, line: 0, order, observations: [] };
     if (run === open) latest.delete(owner);
     run.scope = scope;
     run.line = Math.max(run.line, site.line);
@@ -36,12 +38,11 @@ export function groupByStatement(log: readonly Observation[]): StatementRun[] {
 
 const isTested = (run: StatementRun | undefined): boolean => run?.observations.at(-1)?.site.role === 'loop-condition';
 
-/** Returns one row per line. Leaves out the runs that have nothing to show. */
+/** Returns one row per line. */
 export function toRows(runs: readonly StatementRun[]): ValueRow[] {
   const rows = new Map<string, ValueRow>();
   for (const each of runs) {
     const run = toLineRun(each);
-    if (run.inputs.length + run.results.length === 0) continue;
     const { file } = each.scope.module;
     const row = rows.get(`${file}:${each.line}`) ?? { file, line: each.line, runs: [] };
     row.runs.push(run);
@@ -52,24 +53,30 @@ export function toRows(runs: readonly StatementRun[]): ValueRow[] {
 
 export const isResult = ({ site }: Observation): boolean => /^(result|field|returns|assigns)$/.test(site.role);
 
-function toLineRun({ scope, observations }: StatementRun): LineRun {
+function toLineRun({ scope, order, observations }: StatementRun): LineRun {
   const shown = observations.filter(({ text }) => text !== '');
   const test = shown.find(({ site }) => site.role.endsWith('condition'));
   const inputs = toParts(shown.filter((each) => each !== test && !isResult(each)));
   const results = toParts(shown.filter(isResult));
-  // `x = 0 → true` would look like a statement about `x`.
-  if (test && inputs.at(-1)?.text !== `${test.site.label} = ${test.text}`)
-    results.push({ kind: inputs.length > 1 ? 'value' : 'outcome', text: test.text });
-  return { repetitions: repetitionsOf(scope), inputs, results };
+  const last = inputs.at(-1);
+  if (test && (last?.label !== test.site.label || last.text !== test.text))
+    results.push({ kind: 'outcome', label: test.site.label, text: test.text });
+
+  const lines = [...new Set(observations.flatMap(({ site }) => site.lines ?? site.line))].sort((a, b) => a - b);
+  const begins = scope.count > 1 && observations.some(({ site }) => site === scope.site);
+  return { order, depth: scope.depth, lines, repetitions: repetitionsOf(scope), begins, inputs, results };
 }
 
-function toParts(observations: readonly Observation[]): ValuePart[] {
-  const parts = observations.map(({ site: { role, label }, text }): ValuePart => {
-    if (role === 'returns' || role === 'assigns') return { kind: role, text };
-    return { kind: 'value', text: role === 'field' ? `${label}: ${text}` : `${label} = ${text}` };
-  });
-  return [...new Map(parts.map((part) => [part.text, part])).values()];
-}
+export const toPart = ({ site: { role, label }, text, kind }: Observation): ValuePart => ({
+  kind: role === 'returns' || role === 'assigns' || role === 'field' ? role : 'value',
+  label,
+  text,
+  ...(kind !== 'primitive' && { isObject: true }),
+});
+
+const toParts = (observations: readonly Observation[]): ValuePart[] => [
+  ...new Map(observations.map(toPart).map((part) => [JSON.stringify(part), part])).values(),
+];
 
 function repetitionsOf(scope: Scope | undefined): Repetition[] {
   if (!scope) return [];

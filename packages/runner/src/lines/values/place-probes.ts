@@ -25,6 +25,7 @@ export function placeProbes(program: AnyNode, source: string): Probes {
 }
 
 function watchValue(probes: Probes, node: AnyNode, parent: AnyNode): void {
+  if (/^(Await|Yield)/.test(parent.type)) probes.watchPause(node);
   if (syntax.isReturned(node, parent)) probes.watch(node, 'returns');
   if (syntax.isLiteral(node)) return;
 

@@ -3,7 +3,7 @@ import type { AnyNode, AssignmentProperty, Property } from 'acorn';
 import type { Insertion } from '../insertion.ts';
 import { escapeInvisible } from './format-value.ts';
 import { type Role, type Site, valueRecorderName } from './site.ts';
-import { isFunction, isLoop, isQuotedInErrors, nameOf, receiverOf, visitsItems } from './syntax.ts';
+import { isAction, isFunction, isLoop, isQuotedInErrors, nameOf, receiverOf, visitsItems } from './syntax.ts';
 
 const maxLabelLength = 40;
 
@@ -70,6 +70,18 @@ export class Probes {
       this.#wrap(list, ` ${this.#scopeOf(loop)}.saw(${this.#add(list, 'input', this.textOf(list))},`, ')');
   }
 
+  /** Returns code that records the start of a statement. The passes of a `do` record its lines. */
+  markStatement(node: AnyNode, lines: number[]): string {
+    if (!this.#canWatch(node) || node.type === 'DoWhileStatement') return '';
+    return `,${this.#scopeOf(node)}.mark(${this.#add(node, isAction(node) ? 'action' : 'statement', '', lines)})`;
+  }
+
+  /** Records that a function pauses after computing this operand of an `await` or a `yield`. */
+  watchPause(operand: AnyNode): void {
+    const owner = this.#path(operand).slice(0, -1).findLast(isFunction) as (AnyNode & { body: AnyNode }) | undefined;
+    if (owner && this.#canWatch(operand)) this.#wrap(operand, ` ${this.#scopeOf(owner.body)}.leave((`, '))', 0.125);
+  }
+
   /** Begins a scope in the body of a function or a loop, and records its variables. */
   beginScope(owner: AnyNode & { body: AnyNode }, role: 'function' | 'callback' | 'pass', variables: string[]): void {
     const { body } = owner;
@@ -77,10 +89,15 @@ export class Probes {
     for (const name of variables) this.#add(owner, 'parameter', name);
     const [name, scope] = [this.#scopeOf(body), `${this.#scopeOf(owner)}.enter(${[site, ...variables]})`];
     const order = this.#path(owner).length - 0.75;
-    if (body.type === 'BlockStatement') this.insertions.push([body.start + 1, order - 0.5, `const ${name}=${scope};`]);
-    else if (isLoop(owner))
-      this.insertions.push([body.start, order, `{const ${name}=${scope};`], [body.end, -order, '}']);
-    else this.insertions.push([body.start, order, `((${name})=>(`], [body.end, -order, `))(${scope})`]);
+    const [isBlock, start] = [body.type === 'BlockStatement', `const ${name}=${scope};`];
+    if (isLoop(owner) && isBlock) this.insertions.push([body.start + 1, order - 0.5, start]);
+    else if (isLoop(owner)) this.insertions.push([body.start, order, `{${start}`], [body.end, -order, '}']);
+    else if (isBlock)
+      this.insertions.push(
+        [body.start + 1, order - 0.5, `${start}try{`],
+        [body.end - 1, Number.MAX_VALUE, `}finally{${name}.leave()}`],
+      );
+    else this.insertions.push([body.start, order, `((${name})=>${name}.leave((`], [body.end, -order, `)))(${scope})`]);
   }
 
   /** Returns whether a function or a loop gets a scope. A callback without a block gets one only if it visits a list. */
@@ -126,15 +143,23 @@ export class Probes {
     return this.hasScope(owner) && owner.body === body && !inside.some(isUnsafe);
   }
 
-  #add(node: AnyNode, role: Role, label: string): number {
+  #add(node: AnyNode, role: Role, label: string, lines?: number[]): number {
     const statement = this.#path(node).findLast((each) => isFunction(each) || /Statement|Declaration/.test(each.type));
     const line = node.loc?.start.line ?? 0;
-    return this.#sites.push({ role, label: escapeInvisible(label), line, statement: (statement ?? node).start }) - 1;
+    return (
+      this.#sites.push({
+        role,
+        label: escapeInvisible(label),
+        line,
+        statement: (statement ?? node).start,
+        ...(lines && { lines }),
+      }) - 1
+    );
   }
 
-  /** The order lies between the depth of the node and that of its parent, which the probes of lines use. */
-  #wrap(node: AnyNode, before: string, after: string): void {
-    const order = this.#path(node).length - 1.25 - this.#sites.length / 1e6;
+  /** The order lies between the depth of the node and that of its parent, which the probes of lines use. `outwards` puts the text around other probes. */
+  #wrap(node: AnyNode, before: string, after: string, outwards = 0): void {
+    const order = this.#path(node).length - 1.25 - outwards - this.#sites.length / 1e6;
     this.insertions.push([node.start, order, before], [node.end, -order, after]);
   }
 }

@@ -2,12 +2,13 @@
  * Creates the records of the calls of a failing run. A milestone makes thousands of calls, of which only a few belong to that run.
  * So a first repetition finds their numbers, and another one records the values of exactly these calls.
  */
-import { type CallValues, excerptOf, type Sources, type ValueRow } from '@weekend/grading/code-lines';
+import { type CallValues, excerptOf, type Sources, type ValuePart, type ValueRow } from '@weekend/grading/code-lines';
 import { callsOfFailure, failingPlace, type RepeatedFailure, turnsOf } from '@weekend/grading/repeat-failure';
 import type { Mistake } from '@weekend/grading/texts';
 import type { RecordedCall } from '@weekend/protocol';
 import { rankRows } from './choose-rows.ts';
-import { groupByStatement, type StatementRun, toRows } from './line-runs.ts';
+import type { Notation } from './format-value.ts';
+import { groupByStatement, type StatementRun, toPart, toRows } from './line-runs.ts';
 import { logOf, type Observation, recordingValues } from './record-values.ts';
 
 type Report = RepeatedFailure['report'] & { mistake?: Mistake };
@@ -15,6 +16,7 @@ type Report = RepeatedFailure['report'] & { mistake?: Mistake };
 export interface FailingRun {
   report: Report;
   sources: Sources;
+  notation?: Notation | undefined;
   /** Makes the same calls again. Returns undefined if the failure does not repeat. */
   repeat(): Promise<RepeatedFailure | undefined>;
 }
@@ -47,7 +49,7 @@ export async function recordReportedCall(
   // One event can call `sendEntries` for each follower. The mistake names the follower that it is about.
   const named = Object.values(report.mistake?.values ?? {}).filter((value) => typeof value === 'string');
   const call =
-    calls?.findLast(({ argument }) => named.some((name) => argument?.endsWith(` = "${name}"`))) ?? calls?.at(-1);
+    calls?.findLast(({ argument }) => named.some((name) => argument?.text === JSON.stringify(name))) ?? calls?.at(-1);
   // Without the last values of a call, its rows would mislead.
   return call?.isCut ? { ...call, rows: [] } : call;
 }
@@ -55,13 +57,13 @@ export async function recordReportedCall(
 export const hasLines = ({ lines }: RecordedCall): boolean => Object.keys(lines).length > 0;
 
 async function record(
-  { sources, repeat }: FailingRun,
+  { sources, notation, repeat }: FailingRun,
   wanted: readonly RecordedCall[],
   room: number,
   rowsOf: (runs: readonly StatementRun[]) => ValueRow[],
 ): Promise<CallValues[] | undefined> {
   const limits = new Map(wanted.map(({ number }, i) => [number, Math.max(minValues, maxValues / (wanted.length - i))]));
-  const repeated = await recordingValues({ limits, room }, repeat);
+  const repeated = await recordingValues({ limits, room, notation }, repeat);
   if (!repeated) return undefined;
 
   const turns = turnsOf(repeated.report);
@@ -76,6 +78,10 @@ async function record(
     // Async code continues while a later call receives the lines.
     const withValues = Object.groupBy(observations, ({ scope }) => scope.module.file);
     const lines = Object.entries(withValues).map(([file, own = []]) => [file, own.map(({ site }) => site.line)]);
+    const actions = observations.filter(({ site }) => site.role === 'action');
+    const acting = new Set(
+      actions.flatMap(({ scope, site }) => site.lines?.map((line) => `${scope.module.file}:${line}`)),
+    );
     return {
       name,
       number,
@@ -83,7 +89,9 @@ async function record(
       ...(argument && { argument }),
       ...(hasLaterCode && { hasLaterCode }),
       ...(observations.length >= limit && { isCut: true }),
-      lines: excerptOf([call, { ...call, lines: Object.fromEntries(lines) }], sources),
+      lines: excerptOf([call, { ...call, lines: Object.fromEntries(lines) }], sources).map((each) =>
+        acting.has(`${each.file}:${each.line}`) ? { ...each, acts: true } : each,
+      ),
       printed,
       rows,
     };
@@ -91,11 +99,11 @@ async function record(
 }
 
 /** Returns the argument that distinguishes a call from another one of its function in the same event. */
-function findOwnArgument(call: RecordedCall, ofTurn: readonly RecordedCall[]): string | undefined {
+function findOwnArgument(call: RecordedCall, ofTurn: readonly RecordedCall[]): ValuePart | undefined {
   const other = ofTurn.find((each) => each !== call && each.name === call.name);
   const others = other ? argumentsOf(other) : [];
   const own = other && argumentsOf(call).find(({ kind, text }, i) => kind === 'primitive' && text !== others[i]?.text);
-  return own && `${own.site.label} = ${own.text}`;
+  return own && toPart(own);
 }
 
 function argumentsOf(call: RecordedCall): Observation[] {

@@ -1,14 +1,13 @@
 /** Records the values of chosen calls of a student's functions, in the order in which each call computes them. */
 import type { RecordedCall } from '@weekend/protocol';
 import { currentCall, isCallRunning, originalCall } from '@weekend/protocol/execution';
-import { formatValue, isMachinery, isTail, readField } from './format-value.ts';
+import { type FormattedValue, formatValue, isMachinery, isTail, type Notation, readField } from './format-value.ts';
 import { type Site, valueRecorderName } from './site.ts';
 
-export interface Observation {
+/** An object is formatted at once, because it can change. `text` is empty if the value is not worth showing. */
+export interface Observation extends FormattedValue {
   scope: Scope;
   site: Site;
-  /** An object is formatted at once, because it can change. Empty if the value is not worth showing. */
-  text: string;
   /** A `tail` is the form in which the framework saves the end of a list. */
   kind: 'primitive' | 'object' | 'tail';
 }
@@ -20,6 +19,8 @@ export interface ValueLog {
   counts: Map<Site, number>;
   /** Whether a function started after the call had returned, such as the `save` of an opened log. */
   hasLaterCode: boolean;
+  /** The scope whose code is running. */
+  running?: Scope | undefined;
 }
 
 export interface ValueRequest {
@@ -27,6 +28,7 @@ export interface ValueRequest {
   limits: ReadonlyMap<number, number>;
   /** The approximate number of characters for one value. */
   room: number;
+  notation?: Notation | undefined;
 }
 
 const logs = new WeakMap<RecordedCall, ValueLog>();
@@ -70,6 +72,9 @@ export class Scope {
   readonly parent: Scope | undefined;
   /** The position among the passes of its loop, or among the calls of its function. The first is 1. */
   readonly number: number;
+  /** The number of helpers that are running, including this one. */
+  readonly depth: number;
+  #caller: Scope | undefined;
   readonly #log: ValueLog | undefined;
   readonly #counts = new Map<Site, number>();
 
@@ -78,6 +83,8 @@ export class Scope {
     this.site = site;
     this.parent = parent;
     this.#log = log;
+    this.#caller = log?.running;
+    this.depth = parent?.depth ?? (this.#caller?.depth ?? -1) + 1;
     this.number = this.count + 1;
     if (site) this.#siblings?.set(site, this.number);
   }
@@ -105,12 +112,28 @@ export class Scope {
     return scope;
   }
 
+  /** Records the start of a statement. It does not count as a value. */
+  mark(id: number): void {
+    if (!this.#log || this.#log.observations.length >= this.#log.limit) return;
+    this.#log.limit++;
+    this.saw(id, undefined);
+  }
+
+  /** Records that the function returns or pauses. After a pause, it continues without its caller. */
+  leave<Value>(value?: Value): Value | undefined {
+    if (!this.#log || !request) return value;
+    this.#log.running = this.#caller;
+    this.#caller = undefined;
+    return value;
+  }
+
   saw<Value>(id: number, value: Value): Value {
     if (!this.#log || !request || this.#log.observations.length >= this.#log.limit) return value;
     const site = this.module.sites[id] as Site;
     const shown = site.role.endsWith('condition') ? Boolean(value) : value;
-    const text = isWorthShowing(site, shown) ? formatValue(shown, request.room) : '';
-    this.#log.observations.push({ scope: this, site, text, kind: kindOf(shown) });
+    const formatted = isWorthShowing(site, shown) ? formatValue(shown, request.room, request.notation) : { text: '' };
+    this.#log.observations.push({ scope: this, site, ...formatted, kind: kindOf(shown) });
+    this.#log.running = this;
     return value;
   }
 
@@ -134,7 +157,7 @@ function kindOf(value: unknown): Observation['kind'] {
 
 function isWorthShowing({ role }: Site, value: unknown): boolean {
   if (typeof value === 'function' || value instanceof Promise) return false;
-  if (value === undefined) return !/^(function|callback|pass)$/.test(role);
+  if (value === undefined) return !/^(function|callback|pass|statement|action)$/.test(role);
   return !(isObject(value) && (role === 'parameter' || role === 'name') && isMachinery(value));
 }
 

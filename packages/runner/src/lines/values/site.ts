@@ -8,9 +8,13 @@ export interface Site {
   statement: number;
   /** The student's own words for the value. */
   label: string;
+  /** For a `statement` or an `action`: its lines. */
+  lines?: number[];
 }
 
 export type Role =
+  /** The start of a statement, which has no value. An `action` assigns a field, or makes a call whose result is not used. */
+  | ('statement' | 'action')
   /** The start of a function's body, or of one pass of a loop. Each begins a scope. */
   | ('function' | 'callback' | 'pass')
   /** An argument of a function, or the variable of a loop. */

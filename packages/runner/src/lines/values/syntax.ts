@@ -29,6 +29,15 @@ export const isReturned = (node: AnyNode, parent: AnyNode): boolean =>
 export const isChange = (node: AnyNode): node is AssignmentExpression | UpdateExpression =>
   node.type === 'AssignmentExpression' || node.type === 'UpdateExpression';
 
+/** Returns whether a statement assigns a field, or makes a call whose result is not used. */
+export function isAction(node: AnyNode): boolean {
+  if (node.type === 'ExpressionStatement' || node.type === 'ChainExpression') return isAction(node.expression);
+  if (node.type === 'AssignmentExpression') return isAction(node.left);
+  if (/^(Update|Unary|Await)Expression$/.test(node.type) && 'argument' in node)
+    return isAction(node.argument as AnyNode);
+  return node.type === 'CallExpression' || node.type === 'MemberExpression';
+}
+
 /** Returns whether a call runs its callback once per item of a list. */
 export const visitsItems = (node: AnyNode): boolean =>
   /^(forEach|map|flatMap|filter|find\w*|some|every|reduce\w*|from)$/.test(methodOf(node));

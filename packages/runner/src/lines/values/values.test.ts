@@ -1,7 +1,9 @@
 import { callsOfRun, recordCalls, startRecording, stopRecording } from '@weekend/protocol/execution';
+import { formatRaft } from '@weekend/raft';
 import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { explainCall, withValues } from '../../grade/explain-values.ts';
+import { orderedLines } from '../../grade/ordered-lines.ts';
 import { instrument } from '../instrument.ts';
 import { formatValue } from './format-value.ts';
 import { type FailingRun, recordAllCalls, recordReportedCall } from './record-calls.ts';
@@ -72,7 +74,7 @@ test.each([
   [
     'a list before and after its filter, and each test',
     'function f() { | let a = [1, 2]; | a = a.filter((x) => x > 1); }',
-    ['3 pass 1 of 2: x = 1 → returns false', '3 pass 2 of 2: x = 2 → returns true', '3 a = [1, 2] → a = [2]'],
+    ['3 a = [1, 2] → a = [2]', '3 pass 1 of 2: x = 1 → returns false', '3 pass 2 of 2: x = 2 → returns true'],
   ],
   [
     'the fields of a message, and nothing of the world',
@@ -112,7 +114,7 @@ test.each([
   [
     'a guard that passed before a later assignment',
     'function f(a = 1, b = 2) { | if (a > b) return; | a = b + 1; }',
-    ['2 a = 1, b = 2 → false', '3 b = 2 → a = 3'],
+    ['2 a = 1, b = 2 → the condition is false', '3 b = 2 → a = 3'],
   ],
   [
     'the last comparison first, and the test of a kind last',
@@ -132,6 +134,98 @@ test.each([
   ['nothing of a call with too many values', 'function f(x = 0) { | while (x < 50000) | x++; }', []],
 ])('a report ranks %s', async (_what, code, rows) => {
   expect(await rowsOf(code)).toEqual(rows);
+});
+
+/** Returns the lines of the first call as the terminal orders them, each with its values. */
+async function transcriptOf(code: string, run?: Run): Promise<string[]> {
+  const [call] = (await recordAllCalls(await failingRun(code, run))) ?? [];
+  const lines = call ? orderedLines(call, (count) => `${count} more`) : [];
+  return lines.map(({ text, runs }) => [text, ...runs].join(' ↳ '));
+}
+
+test.each([
+  [
+    'each helper below its call, also if no value lies between two calls',
+    'function a() { |   return [1]; } | function f() { |   const b = [...a(), ...c()]; |   return; } | function c() { |   return a(); }',
+    [
+      'function f() {',
+      '  const b = [...a(), ...c()]; ↳ b = [1, 1]',
+      '    function a() { ↳ call 1 of 2',
+      '      return [1]; } ↳ returns [1]',
+      '    function c() {',
+      '      return a(); } ↳ returns [1]',
+      '        function a() { ↳ call 2 of 2',
+      '          return [1]; } ↳ returns [1]',
+      '  return; }',
+    ],
+  ],
+  [
+    'each pass in turn, with `continue`, `else` and `break`',
+    'function f() { | for (const i of [1, 2, 3]) { | if (i < 2) | continue; | else | break; } }',
+    [
+      'function f() {',
+      'for (const i of [1, 2, 3]) { ↳ pass 1 of 2: i = 1',
+      'if (i < 2) ↳ i = 1 → the condition is true',
+      'continue;',
+      'for (const i of [1, 2, 3]) { ↳ pass 2 of 2: i = 2',
+      'if (i < 2) ↳ i = 2 → the condition is false',
+      'else',
+      'break; } }',
+    ],
+  ],
+  [
+    'an object again only after it has changed',
+    'function f(a = [1], n = 0) { | a.at(n); | a[0] = 2; | a.at(n); | a.at(n); }',
+    [
+      'function f(a = [1], n = 0) { ↳ a = [1], n = 0',
+      'a.at(n); ↳ n = 0',
+      'a[0] = 2;',
+      'a.at(n); ↳ a = [2], n = 0',
+      'a.at(n); } ↳ n = 0',
+    ],
+  ],
+  [
+    'no field that its object has shown',
+    'function f(m = { a: [1], b: [2] }) { | m.b[0] = 3; | m.a.at(0); | m.b.at(0); }',
+    [expect.stringContaining('m = {a: [1], b: [2]}'), 'm.b[0] = 3;', 'm.a.at(0);', 'm.b.at(0); } ↳ m.b = [3]'],
+  ],
+  [
+    'the ends of a long loop, and an object that has changed between them',
+    'function f(a = [0]) { | for (let i = 0; i < 9; i++) if (i === 4) a.push(1); else a.at(0); }',
+    [
+      'function f(a = [0]) { ↳ a = [0]',
+      expect.stringMatching(/pass 2 of 9[^[]* ↳ 5 more ↳ pass 8 of 9.*a = \[0, 1\].*i = 9 → the condition is false$/),
+    ],
+  ],
+  [
+    'all lines of a statement, also a callback without values',
+    'function f() { | [2, 1].sort( | (a, b) => | a - b, | ); | return; }',
+    ['function f() {', '[2, 1].sort(', '(a, b) =>', 'a - b,', 'return; }'],
+  ],
+])('the terminal shows %s', async (_what, code, lines) => {
+  expect(await transcriptOf(code)).toEqual(lines);
+});
+
+test('a function that starts while another one waits is not its helper', async () => {
+  const code = 'function f() { return [a, b]; } | async function a() { await 0; } | function b() {}';
+  const lines = await transcriptOf(code, ({ f }) => Promise.all((f() as (() => unknown)[]).map((each) => each())));
+  expect(lines.slice(1)).toEqual(['async function a() { await 0; }', 'function b() {}']);
+});
+
+test('a statement acts if it assigns a field, or does not use the result of a call', async () => {
+  const code =
+    'function f(s = { n: 1, g() {} }, x = 0) { | s.n = 2; | s.n++; | x = s.g(); | x++; | s.g?.( | x); | if (!x) | delete s.n; | return s.g(); }';
+  const call = await recordReportedCall(await failingRun(code), ['f']);
+  expect(call?.lines.flatMap(({ line, acts }) => (acts ? line : []))).toEqual([2, 3, 6, 7, 9]);
+});
+
+test('a list of entries is whole up to eight, keeps both ends, and hides no field of its message', () => {
+  const log = Array.from({ length: 11 }, (_, i) => ({ term: i + 1, command: { kind: 'no-op' } }));
+  const format = (value: unknown): string =>
+    formatValue(value, 56, formatRaft.value).text.replaceAll(/term (\d+): no-op/g, '$1');
+  expect(format({ entries: log.slice(0, 8), commit: 2 })).toBe('{entries: [1, 2, 3, 4, 5, 6, 7, 8], commit: 2}');
+  expect(format(log)).toBe('[1, 2, 3, 4, … +3, 8, 9, 10, 11]');
+  expect(format([log[0], { term: 2 }])).toBe('[1, {term: 2}]');
 });
 
 test('a call with too many values says so, and still counts all its passes', async () => {
@@ -180,6 +274,8 @@ test.each([
   'const s = { a: 1 }; delete s.a; let g; g ??= () => 1; return [s, g.name, typeof missing, String.raw`a`, { __proto__: s }]',
   'switch (runs) { case runs: runs++ } const a = [1, 2]; [a[0], a[1]] = [a[1], a[0]]; return a',
   `return \`a\${runs + 1}b\${runs}\``,
+  'function a() {} function b() {return a()} function c() { return d(); function d() { return 1 } } return [b(), c()]',
+  'function* g() { yield* [1]; yield\n2 } const h = async () => { await{ a: 1 }; return await(runs) }; return [...g(), await h()]',
   'const s = {}; s.a.b = runs + 1',
   'const s = { a: 1 }; s.a.push(1)',
   'const s = { a: [1, 1] }; s.a[0 + 1].includes(1)',
@@ -197,6 +293,9 @@ test.each([
 
 test.each([
   [0.1 + 0.2, '0.3000…'],
+  [0.00005, '0.00005'],
+  [0.000012345678, '0.00001234…'],
+  [['x'.repeat(200_000)], '["…" (length: 200000)]'],
   ['a\n\u001b[2J', '"a\\n\\u001b[2J"'],
   ['\u009b2J\u202e', '"\\u{9b}2J\\u{202e}"'],
   [{ '\u001b\u2066': 1 }, '{\\u{1b}\\u{2066}: 1}'],
@@ -208,7 +307,7 @@ test.each([
   [Object.assign([], { 3: 'a' }), '[<3 empty>, "a"]'],
   [Object.defineProperty({}, 'a', { enumerable: true, get: expect.unreachable }), '{a: [Getter]}'],
 ])('formats value %#', (value, text) => {
-  expect(formatValue(value, 56)).toBe(text);
+  expect(formatValue(value, 56).text).toBe(text);
 });
 
 test('each value is short, also one that contains itself', async () => {
@@ -222,7 +321,7 @@ test('each value is short, also one that contains itself', async () => {
   const isShort = (value: unknown): boolean => {
     const list = [value];
     list.push(list);
-    return formatValue(list, 56).length <= 160;
+    return formatValue(list, 56).text.length <= 160;
   };
   await fc.assert(fc.property(anything, isShort), { seed: 1 });
 });
