@@ -3,7 +3,7 @@
  * its new nodes with their old data.
  */
 import { t } from '@weekend/messages/t';
-import { findEngine } from '@weekend/system/docker/engine';
+import type Docker from 'dockerode';
 import { findNodesWithVolume } from './first-voters.ts';
 import { nodeNames, volumeOf } from './names.ts';
 import { listGeneratedFiles, projectNames } from './project-name.ts';
@@ -34,7 +34,10 @@ export function warnOfLeftovers(
 }
 
 /** Returns the leftover volumes of the compose file in a folder. Returns none without such a file, or without Docker. */
-export async function findLeftoverVolumes(folder: string): Promise<string[]> {
+export async function findLeftoverVolumes(
+  folder: string,
+  findEngine: () => Promise<Docker | undefined>,
+): Promise<string[]> {
   const count = listGeneratedFiles(folder)[0]?.nodes;
   const docker = count === undefined ? undefined : await findEngine();
   if (count === undefined || !docker) return [];

@@ -11,6 +11,9 @@ export const doctorWords = {
   'doctor-no-compiler': 'the compiler does not start',
   'doctor-mend-pnpm': 'use npx weekend instead of pnpm weekend',
   'doctor-engine': 'version {version}',
+  'doctor-old-engine':
+    'version {version} works, but can let your local network reach the nodes, which need no password',
+  'doctor-mend-engine': 'update Docker to {safeEngine} or later',
   'doctor-no-engine': 'installed, but not running',
   'doctor-browser': 'browser',
   'doctor-own-browser': 'the default browser',

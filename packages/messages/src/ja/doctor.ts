@@ -11,6 +11,9 @@ export const doctorWords = {
   'doctor-no-compiler': 'コンパイラーが動きません',
   'doctor-mend-pnpm': 'npx weekend は pnpm weekend と同じ働きをします',
   'doctor-engine': 'エンジン {version}',
+  'doctor-old-engine':
+    'エンジン {version} は使えますが、ローカルネットワークからパスワードなしでノードに接続されるおそれがあります',
+  'doctor-mend-engine': 'Docker を {safeEngine} 以降に更新してください',
   'doctor-no-engine': 'インストールされていますが、エンジンが応答しません',
   'doctor-browser': 'ブラウザー',
   'doctor-own-browser': 'システムのもの',
