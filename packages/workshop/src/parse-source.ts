@@ -35,6 +35,18 @@ export function parseSource(text: string, comments: Comment[] = []): Program | u
   }
 }
 
+/** Returns the specifiers of the files that Node.js loads for this text. Leaves out packages, `import type` and computed specifiers. */
+export function listLoadedPaths(text: string): string[] {
+  const { full }: typeof import('acorn-walk') = require('acorn-walk');
+  const program = parseSource(text);
+  const specifiers: string[] = [];
+  if (program)
+    full(program, (node) => {
+      if ('source' in node && node.source?.type === 'Literal') specifiers.push(String(node.source.value));
+    });
+  return specifiers.filter((specifier) => /^[./]|^file:/.test(specifier));
+}
+
 /**
  * Returns each string in the code that is a relative path of a source file. The code without types gives all imports that
  * run. The original text adds the imports of types, and those before a syntax error. An incomplete path such as `./votes` gives

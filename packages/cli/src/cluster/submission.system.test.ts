@@ -73,10 +73,46 @@ test('with --trust, the nodes keep running the submission’s first files, and n
   expect(await readLog()).toContain('newer rules');
 });
 
-test('with --trust, a restart runs the edits of a file in --lineup', async () => {
-  const { cluster, election, readLog, up, writeRules } = await startWithFolder();
-  await cluster(...up, '--trust', `--lineup=reference,election=${election}`);
-  writeRules('newer');
+test.for(['--lineup=reference,election=', '--protocol='])(
+  'with --trust, a restart runs the copy of %sFILE',
+  async (flag) => {
+    const { cluster, election, readLog, up, writeRules } = await startWithFolder();
+    const protocol = "import './rules.ts';\nexport const idle = { start: () => ({}), onMessage() {}, onTimer() {} };";
+    if (flag === '--protocol=') writeFileSync(election, protocol);
+    const again = [...up, flag + election];
+    expect((await cluster(...again)).stderr.replaceAll(/\s+/g, ' ')).toContain('files in exercises need no --trust');
+    expect(await cluster(...again, '--trust')).toMatchObject({
+      code: 0,
+      stdout: expect.not.stringContaining('hand-ins'),
+    });
+    await cluster('stop');
+    expect(await cluster(...again)).toMatchObject({ code: 0 });
+
+    writeRules('newer');
+    await cluster('stop');
+    expect(await cluster(...again)).toMatchObject({ code: 2, stderr: expect.stringContaining('--trust') });
+    expect(await cluster('start', 'n1')).toMatchObject({ code: 0 });
+    expect((await readLog()).match(/\w+ rules/g)).toEqual(Array(3).fill('first rules'));
+  },
+);
+
+test('with --trust, a sealed cluster gets a copy of stage 11', async () => {
+  const { ada, cluster, folder, home, up } = await startWithFolder();
+  const file = join(ada, 'secret-sharing.ts');
+  cpSync(join(root, 'solutions/11-secret-sharing/secret-sharing.ts'), file);
+  expect(await cluster(...up, '--sealed', '--trust', `--lineup=reference,secret-sharing=${file}`)).toMatchObject({
+    code: 0,
+  });
+  const { seal } = JSON.parse(read(home, 'cluster.json'));
+  expect(seal.file).toMatch(/^\.weekend\/hand-ins\//);
+  expect(read(folder, seal.file)).toBe(read(file));
+});
+
+test('a restart runs the edits of a file in exercises', async () => {
+  const { ada, cluster, folder, readLog, up } = await startWithFolder();
+  cpSync(ada, join(folder, 'exercises/own'), { recursive: true });
+  await cluster(...up, '--lineup=reference,election=exercises/own/election.ts');
+  writeFileSync(join(folder, 'exercises/own/rules.ts'), "console.log('newer rules');");
   await cluster('stop');
   expect(await cluster('up')).toMatchObject({ code: 0 });
   expect(await readLog()).toContain('newer rules');

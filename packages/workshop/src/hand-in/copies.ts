@@ -3,7 +3,6 @@ import { createHash } from 'node:crypto';
 import { dirname, join, resolve } from 'node:path';
 import { readTextIfExists, writeFileAtomic } from '@weekend/system/files/atomic-file';
 import { displayPath, root } from '@weekend/system/paths';
-import type { Stage } from '../stages.ts';
 
 /** The folder of all copies, as a path from the root of the repository. */
 export const copiesFolder: string = '.weekend/hand-ins';
@@ -17,7 +16,8 @@ const originName: string = 'origin.txt';
 export interface StageCopy {
   /** The path of the hand-in. */
   origin: string;
-  stage: Stage;
+  /** The copy's main file is `FOLDER/NAME.ts`. The file of `--protocol` belongs to no real stage. */
+  stage: { name: string; folder: string };
   files: readonly { path: string; text: string }[];
 }
 
