@@ -2,6 +2,7 @@
 
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
+import { withComposeLock } from '@weekend/cluster/cluster-lock';
 import { t } from '@weekend/messages/t';
 import { formatUserError, UserError } from '@weekend/system/errors';
 import { root } from '@weekend/system/paths';
@@ -11,7 +12,8 @@ export async function checkComposeProject(): Promise<void> {
   // Without this file, Compose cannot start the nodes, and the large import is not needed.
   if (!existsSync(join(root, '.env'))) return;
   try {
-    await (await import('@weekend/cluster/compose/separate-copy')).separateCopy(resolve(root));
+    const { separateCopy } = await import('@weekend/cluster/compose/separate-copy');
+    await withComposeLock(() => separateCopy(resolve(root)));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     printWarning(formatUserError(error, (reason) => t('compose-not-checked', { reason })));

@@ -7,7 +7,7 @@ import { quoteArgument } from '@weekend/system/terminal/command-line';
 import type { Lineup } from '@weekend/workshop/lineup';
 import type { Stage } from '@weekend/workshop/stages';
 import { type WorkspacePaths, workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { formatGenerateAgain, isChosen } from '../compose/generate-again.ts';
+import { formatGenerateAgain, isChosen, readFlags } from '../compose/generate-again.ts';
 import { parseGeneratedFile } from '../compose/generated-file.ts';
 import { listReadyStages } from '../config/cluster-lineup.ts';
 import type { ComposeContainer, ComposeProject } from '../config/parse-cluster-config.ts';
@@ -38,8 +38,11 @@ export function describeFileNotice(project: ComposeProject, at: WorkspacePaths =
   if (findings.length === 0) return undefined;
 
   const advice = chooseAdvice(differences, listed);
-  const commands: string[] = [];
-  if (differences.ready.length > 0) commands.push(formatGenerateAgain(file, generated));
+  const output = relative('.', file);
+  const args = [String(generated.nodes), ...(output === 'docker-compose.yml' ? [] : ['-o', output])];
+  // The generator keeps the subnet of a compose file by itself.
+  const flags = readFlags({ ...generated, subnet: undefined });
+  const commands = differences.ready.length > 0 ? [formatGenerateAgain(args, flags)] : [];
   // With the project's name, Compose also deletes the volumes that the file no longer lists.
   if (advice !== 'restart') commands.push(`docker compose -p ${quoteArgument(name)} down -v --remove-orphans`);
   commands.push('docker compose up --build --wait');

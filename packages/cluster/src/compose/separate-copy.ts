@@ -4,7 +4,6 @@
  */
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
-import { parseJson } from '@weekend/protocol/json';
 import { findEngine } from '@weekend/system/docker/engine';
 import { UserError } from '@weekend/system/errors';
 import { replaceFile, tryRead } from '@weekend/system/files/atomic-file';
@@ -16,12 +15,9 @@ import { keyVariable } from '../config/node-settings.ts';
 import { dockerNameOf, image, newDockerName } from '../container.ts';
 import { envName } from './compose-file.ts';
 import { escapeDollars, layout } from './document.ts';
-import { appendLine, readVariable } from './env-file.ts';
+import { formatFolderLine, readFolderLine, readVariable, writeLines } from './env-file.ts';
 import { settingsKey } from './generated-file.ts';
 import { chooseProject, type EarlierFile, listGeneratedFiles, projectNames, projectVariable } from './project-name.ts';
-
-/** An environment file has no place for data other than variables, which the nodes would get. */
-const folderLine = /^# Folder: (.*)/m;
 
 /** `output`: a compose file with an unusual name. Throws a `UserError` if only the user knows the answer, and there is no terminal. */
 export async function separateCopy(folder: string, output?: string): Promise<void> {
@@ -30,22 +26,17 @@ export async function separateCopy(folder: string, output?: string): Promise<voi
   const [earlier] = files;
   const hasKey = keyOf(folder) !== undefined;
   if (process.env[projectVariable] || (!hasKey && !earlier)) return;
-  const recorded = hasKey ? parseJson(folderLine.exec(tryRead(env))?.[1] ?? '') : earlier?.folder;
+  const recorded = hasKey ? readFolderLine(env) : earlier?.folder;
   if (recorded === folder) return;
 
   const { name } = chooseProject(folder, earlier);
   const isCopy = typeof recorded === 'string' ? isCopyOf(recorded, folder, name) : await isUnrecordedCopy(folder, name);
   const project = isCopy ? newDockerName() : undefined;
-  if (project) {
-    appendLine(env, `${projectVariable}=${project}`, new RegExp(`^${projectVariable}=.*`, 'm'));
-    printWarning(t('compose-copy-separated', { project }));
-  }
   for (const file of files) if (project || file.folder) moveFile(file, folder, project);
-  recordFolder(folder);
+  // This write comes last, so that the next run repeats an interrupted one.
+  writeLines(env, [...(project ? [`${projectVariable}=${project}`] : []), formatFolderLine(folder)]);
+  if (project) printWarning(t('compose-copy-separated', { project }));
 }
-
-export const recordFolder = (folder: string): void =>
-  appendLine(join(folder, envName), `# Folder: ${JSON.stringify(folder)}`, folderLine);
 
 const keyOf = (folder: string): string | undefined => readVariable(join(folder, envName), keyVariable);
 

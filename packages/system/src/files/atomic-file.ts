@@ -40,7 +40,8 @@ export function replaceFile(
   text: string | Uint8Array,
   { mode = 0o666, meanwhile, rename = renameWhenFree }: ReplaceOptions = {},
 ): void {
-  const draft = `${file}.${process.pid}.${Date.now()}.${drafts++}`;
+  // Ctrl-C can leave this file, and it can contain a secret. Git ignores `*.tmp`.
+  const draft = `${file}.${process.pid}.${Date.now()}.${drafts++}.tmp`;
   try {
     writeFileSync(draft, text, { mode, flag: 'wx', flush: true });
     meanwhile?.();

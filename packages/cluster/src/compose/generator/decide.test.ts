@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { parseYaml } from '../document.ts';
-import { readFlags } from '../dropped-flags.ts';
+import { readFlags } from '../generate-again.ts';
 import { type GeneratedFile, parseGeneratedFile } from '../generated-file.ts';
 import { parseOptions } from '../options.ts';
 import { machinesIn } from '../stack-file.ts';
@@ -39,7 +39,15 @@ const noStack: StackFacts = {
 function afterCompose(command: string): ComposeFacts {
   const { text } = decideFor(command, noCompose).file;
   const earlier = { ...(parseGeneratedFile(text) as GeneratedFile), path };
-  return { ...noCompose, output: { kind: 'text', text }, earlierFlags: readFlags(text), earlier, hasKey: true };
+  const project = { ...noCompose.project, needsVariable: false };
+  return {
+    ...noCompose,
+    output: { kind: 'text', text },
+    earlierFlags: readFlags(earlier),
+    earlier,
+    project,
+    hasKey: true,
+  };
 }
 
 function afterStack(command: string): StackFacts {
@@ -98,13 +106,19 @@ test.each<[string, string, Facts, RegExp]>([
   expect(() => decideFor(command, facts)).toThrow(reason);
 });
 
-test.each<[string, Facts, object[]]>([
-  ['3', noCompose, [{ value: 'new-key' }, { value: 'demo' }, { folder }]],
-  ['3', three, [{ value: 'demo' }]],
-  ['3 --swarm', noStack, [{ key: 'new-key' }]],
-  ['3 --swarm', stack, []],
-])('only a folder without a key gets one: %s, case %#', (command, facts, additions) => {
-  expect(decideFor(command, facts).additions).toMatchObject(additions);
+test.each<[string, Facts, string[], string | undefined]>([
+  [
+    '3',
+    noCompose,
+    ['WEEKEND_CLUSTER_KEY=new-key', 'COMPOSE_PROJECT_NAME=demo', `# Folder: ${JSON.stringify(folder)}`],
+    undefined,
+  ],
+  ['3', { ...three, project: noCompose.project }, ['COMPOSE_PROJECT_NAME=demo'], undefined],
+  ['3', three, [], undefined],
+  ['3 --swarm', noStack, [], 'new-key'],
+  ['3 --swarm', stack, [], undefined],
+])('only a folder without a key gets one: %s, case %#', (command, facts, envLines, stackKey) => {
+  expect(decideFor(command, facts)).toMatchObject({ envLines, stackKey });
 });
 
 test.each([

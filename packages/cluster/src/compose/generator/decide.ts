@@ -11,6 +11,7 @@ import { assignMachines } from '../assign-machines.ts';
 import { chooseSubnet } from '../choose-subnet.ts';
 import { composeFile, envName } from '../compose-file.ts';
 import { warnOfDroppedFlags } from '../dropped-flags.ts';
+import { formatFolderLine } from '../env-file.ts';
 import { chooseFirstVoters } from '../first-voters.ts';
 import { parseGeneratedFile } from '../generated-file.ts';
 import { warnOfLeftovers } from '../leftover-volumes.ts';
@@ -25,24 +26,19 @@ import type { ComposeFacts, Facts, FileState, StackFacts } from './read-facts.ts
 export interface Decision {
   /** The compose or stack file. */
   file: { path: string; text: string };
-  additions: Addition[];
+  /** The lines that the environment file beside a compose file is missing. */
+  envLines: string[];
+  /** The key of a stack that has no key file yet. */
+  stackKey?: string | undefined;
   /** The messages that say what has changed. */
   changes: string[];
   /** The messages that say whose code runs, and what to do next. */
   advice: string[];
 }
 
-/** A setting beside the compose or stack file. It is added only if it is missing. */
-export type Addition =
-  | { kind: 'variable'; file: string; name: string; value: string }
-  | { kind: 'folder-line'; folder: string }
-  | { kind: 'key-file'; file: string; key: string };
-
 /** The part of a decision that differs between Compose and Swarm. */
-interface Draft {
+interface Draft extends Pick<Decision, 'envLines' | 'stackKey' | 'changes'> {
   text: string;
-  additions: Addition[];
-  changes: string[];
   nextCommands: string[];
 }
 
@@ -52,7 +48,7 @@ export function decide(options: GeneratorOptions, facts: Facts): Decision {
   const replacedText = textOf(facts.output, output);
   const replaced = parseGeneratedFile(replacedText ?? '');
   const voters = chooseFirstVoters(nodes, replaced, facts.kind === 'compose' ? facts.withVolume : undefined);
-  const { text, additions, ...draft } =
+  const { text, envLines, stackKey, ...draft } =
     facts.kind === 'compose'
       ? draftCompose({ ...options, voters }, facts)
       : draftStack({ ...options, voters }, facts, replacedText ?? '');
@@ -71,12 +67,12 @@ export function decide(options: GeneratorOptions, facts: Facts): Decision {
 
   const dropped = warnOfDroppedFlags('compose-dropped-flags', args, facts.earlierFlags, text);
   const advice = [wrapText(options.whoseCode).join('\n'), ...dropped, ...draft.nextCommands];
-  return { file: { path: output, text }, additions, changes, advice };
+  return { file: { path: output, text }, envLines, stackKey, changes, advice };
 }
 
 function draftCompose(options: GeneratorOptions, facts: ComposeFacts): Draft {
   const { earlier, project, hasKey } = facts;
-  refuseOtherComposeStore(facts.handInStore, facts);
+  refuseOtherComposeStore(facts);
 
   const folder = dirname(options.output);
   const { subnet, warnings } = chooseSubnet(options, earlier?.subnet, facts.networks);
@@ -84,15 +80,14 @@ function draftCompose(options: GeneratorOptions, facts: ComposeFacts): Draft {
   const text = composeFile({ ...options, ...factor.settings, subnet }, pathToRoot(folder), project.name);
 
   const env = join(folder, envName);
-  const additions: Addition[] = [];
-  if (!hasKey) additions.push({ kind: 'variable', file: env, name: keyVariable, value: facts.newKey });
-  if (project.needsVariable)
-    additions.push({ kind: 'variable', file: env, name: projectVariable, value: project.name });
-  if (!hasKey) additions.push({ kind: 'folder-line', folder });
+  const envLines: string[] = [];
+  if (!hasKey) envLines.push(`${keyVariable}=${facts.newKey}`);
+  if (project.needsVariable) envLines.push(`${projectVariable}=${project.name}`);
+  if (!hasKey) envLines.push(formatFolderLine(folder));
 
   const changes = hasKey ? [] : [t('compose-wrote-key', { file: displayPath(env) })];
   changes.push(...warnings, ...factor.warnings, ...warnOfVolumes(options.nodes, facts, env));
-  return { text, additions, changes, nextCommands: [formatNextCommands(options.output)] };
+  return { text, envLines, changes, nextCommands: [formatNextCommands(options.output)] };
 }
 
 /** Returns the warnings about the volumes of an earlier cluster, which the new file keeps or no longer finds. */
@@ -123,12 +118,12 @@ function draftStack(options: GeneratorOptions, facts: StackFacts, replacedText: 
   const text = stackFile({ ...options, ...factor.settings }, machines);
 
   // An existing key stays, because Swarm never changes a secret of a running stack.
-  const additions: Addition[] = key === undefined ? [{ kind: 'key-file', file: keyFile, key: facts.newKey }] : [];
+  const stackKey = key === undefined ? facts.newKey : undefined;
   const changes = key === undefined ? [t('compose-wrote-key', { file: displayPath(keyFile) })] : [];
   const places = Object.entries(machines).map(([node, machine]) => t('compose-bound-to', { node, machine }));
   changes.push(...factor.warnings);
   changes.push(places.length > 0 ? t('compose-bound', { places: places.join(', ') }) : t('compose-unbound'));
-  return { text, additions, changes, nextCommands: [] };
+  return { text, envLines: [], stackKey, changes, nextCommands: [] };
 }
 
 /** Returns the machine of each node. Without --machines, existing nodes keep their machines, because volumes cannot move. */

@@ -7,9 +7,9 @@ import type Docker from 'dockerode';
 import { generateClusterKey } from '../../config/cluster-config.ts';
 import { keyVariable } from '../../config/node-settings.ts';
 import { envName, networkName } from '../compose-file.ts';
-import { type FlagValues, readFlags } from '../dropped-flags.ts';
 import { readVariable } from '../env-file.ts';
 import { findNodesWithVolume } from '../first-voters.ts';
+import { type FlagValues, readFlags } from '../generate-again.ts';
 import { parseGeneratedFile } from '../generated-file.ts';
 import { keyName } from '../names.ts';
 import type { GeneratorOptions } from '../options.ts';
@@ -17,7 +17,7 @@ import { chooseProject, type EarlierFile, listGeneratedFiles, type Project, proj
 import { listSwarmMachines } from '../swarm-machines.ts';
 import { findUsedNetworks, type UsedNetwork } from '../used-networks.ts';
 import { explainFileError } from './file-error.ts';
-import { findNewHandIn, type HandInStore, readHandInStore } from './other-store.ts';
+import { findNewHandIn, type HandInStore, readHandInStore } from './read-hand-in-store.ts';
 
 export type Facts = ComposeFacts | StackFacts;
 
@@ -55,8 +55,12 @@ export interface StackFacts extends CommonFacts {
 }
 
 export async function readFacts(options: GeneratorOptions, docker: Docker | undefined): Promise<Facts> {
-  const text = tryRead(options.output);
-  const common = { output: readFileState(options.output), earlierFlags: readFlags(text), newKey: generateClusterKey() };
+  const replaced = parseGeneratedFile(tryRead(options.output));
+  const common = {
+    output: readFileState(options.output),
+    earlierFlags: readFlags(replaced),
+    newKey: generateClusterKey(),
+  };
   const folder = dirname(options.output);
 
   if (options.kind === 'stack')
@@ -64,7 +68,7 @@ export async function readFacts(options: GeneratorOptions, docker: Docker | unde
       kind: 'stack',
       ...common,
       keyFile: readFileState(join(folder, keyName)),
-      newHandIn: findNewHandIn(options, parseGeneratedFile(text)),
+      newHandIn: findNewHandIn(options, replaced),
       swarmMachines: options.machines ? [] : await listSwarmMachines(docker),
     };
 

@@ -1,0 +1,56 @@
+/** Tests that an offered command writes the earlier file again, whichever flag has generated that file. */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { expect, test } from 'vitest';
+import { generate } from './generate.ts';
+import { formatGenerateAgain, readFlags } from './generate-again.ts';
+import { parseGeneratedFile } from './generated-file.ts';
+import { flags } from './options.ts';
+
+/** FOLDER is a submission. */
+const cases = [
+  '--base-port 9000',
+  '--subnet 10.78.0.0/24',
+  '--lineup mine',
+  '--lineup election=mine',
+  '--lineup mine,election=reference,log-store=mine',
+  '--submission FOLDER',
+  '--timeout-factor 7',
+  '--first-start majority',
+  '--swarm --machines left,right',
+  '--swarm --subnet 10.78.0.0/24',
+];
+
+test('each flag that changes the text of the file has a case', () => {
+  const tested = cases.flatMap((line) => line.match(/(?<=--)[\w-]+/g) ?? []);
+  expect(new Set([...tested, 'output', 'force', 'use-docker'])).toEqual(new Set(Object.keys(flags)));
+});
+
+test.each(cases)('the command keeps %s', async (line) => {
+  const [folder, submission] = [temporaryFolder(), temporaryFolder()];
+  copyFileSync(referenceFile(findStage('election')), join(submission, 'election.ts'));
+  const file = join(folder, 'out.yml');
+  const typed = ['3', '-o', file, ...(line.includes('--swarm') ? ['--swarm'] : [])];
+  await generate([...typed, ...line.split(' ').map((word) => (word === 'FOLDER' ? submission : word))]);
+  const earlier = readFileSync(file, 'utf8');
+
+  const command = formatGenerateAgain(typed, readFlags(parseGeneratedFile(earlier)));
+  const args = command
+    .split(' ')
+    .slice(3)
+    .map((word) => word.replace(/^['"]|['"]$/g, ''));
+  expect((await generate(args)).join()).not.toContain('other values');
+  expect(readFileSync(file, 'utf8')).toBe(earlier);
+});
+
+test('the generator’s decision loads no module that contacts Docker', () => {
+  const script = `import { registerHooks } from 'node:module';
+    registerHooks({ load: (url, context, next) => (console.log(url), next(url, context)) });
+    await import(${JSON.stringify(import.meta.resolve('./generator/decide.ts'))});`;
+  const loaded = execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' });
+  expect(loaded).toContain('other-store.ts');
+  expect(loaded).not.toMatch(/docker\/engine|dockerode/);
+});
