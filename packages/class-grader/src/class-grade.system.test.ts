@@ -108,4 +108,14 @@ test('warnings say that the code must be trusted without Docker, and that a flag
   const { stderr } = await gradedClass(folder, '--no-docker', '--replace-grades');
   expect(stderr).toContain('Do this only with code that you trust.');
   expect(stderr).toContain('--replace-grades has no effect without --roster.');
+  expect(stderr).not.toContain('export the roster again');
+});
+
+test('a run that writes a gradebook says to export the roster again after the upload', async () => {
+  const folder = classFolder();
+  mkdirSync(join(folder, 'eve'), { recursive: true });
+  const roster = join(temporaryFolder(), 'roster.csv');
+  writeFileSync(roster, 'Name,Login\nEve,eve');
+  const { stderr } = await gradedClass(folder, '--no-docker', '--stage', '03', '--roster', roster);
+  expect(stderr).toContain('After you upload gradebook.csv, export the roster again');
 });

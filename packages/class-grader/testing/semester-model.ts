@@ -1,4 +1,4 @@
-/** Generates a semester in Moodle, and states each mark that its facts give. All times are days of December 2026. */
+/** Generates a semester in Blackboard or Moodle, and states each mark and each upload that its facts give. All times are days of December 2026. */
 import { mainPathMilestones } from '@weekend/workshop/main-path';
 import { findStage } from '@weekend/workshop/stages';
 import * as fc from 'fast-check';
@@ -17,6 +17,7 @@ const work = fc.record({
   /** Whether the files pass only with the seed 1. */
   isFlaky: fc.boolean(),
   day,
+  isMailed: fc.constantFrom(false, false, true),
 });
 
 /** A change of these needs a confirmation. */
@@ -27,31 +28,34 @@ const rules = fc.record({
   seed: fc.constantFrom(1, 1, 7),
 });
 
-const dates = fc.record({ deadline: day, dueDate: day, hasDueDateColumn: fc.boolean() });
-
 const week = fc.record({
   submission: sometimes(fc.record({ who, work })),
   override: sometimes(
     fc.record({
       who,
-      target: fc.constantFrom('mark', 'points', 'submitted'),
+      target: fc.constantFrom('mark', 'points'),
       value: day,
       hasFor: fc.constantFrom(true, true, true, false),
     }),
   ),
-  extension: sometimes(fc.record({ who, day, place: fc.constantFrom('inCourse', 'inMoodle') })),
+  extension: sometimes(fc.record({ who, day })),
   rules: sometimes(rules),
-  dates: sometimes(dates),
+  deadline: sometimes(day),
+  /** The teacher enters a grade in the learning system. `earlier`: the first grade that was uploaded for this student. */
+  entry: sometimes(fc.record({ who, cell: fc.constantFrom('0.00', '33.00', 'EX', 'earlier') })),
+  /** `all` is `--replace-grades`, and a position is `--replace-grade`. */
+  flag: fc.constantFrom('none', 'none', 'none', 'all', 'all', 0, 1, 2),
   hasNewFolder: fc.constantFrom(false, false, false, true),
   hasLook: fc.boolean(),
-  answer: fc.constantFrom('deduct', 'excuse'),
 });
 
 export const semesters = fc.record({
+  /** Only the course for Blackboard has `late`. */
+  system: fc.constantFrom('blackboard', 'moodle'),
   /** The last student has not submitted yet. */
   works: fc.tuple(work, work),
   rules,
-  dates,
+  deadline: day,
   weeks: fc.array(week, { minLength: 4, maxLength: 6 }),
 });
 
@@ -60,78 +64,81 @@ export type Week = Generated<typeof week>;
 type Work = Generated<typeof work> & { version: number };
 
 interface Override {
-  target: 'mark' | 'points' | 'submitted';
+  target: 'mark' | 'points';
   value: number;
   /** The text `for: …`, or an empty text. */
   givenFor: string;
 }
 
-interface Student {
+export interface Student {
   name: string;
   work: Work | undefined;
   overrides: readonly Override[];
-  extensions: { inCourse?: number; inMoodle?: number };
+  extension?: number | undefined;
+  /** The grade in the learning system, and the first one that was uploaded. */
+  cell: string;
+  firstUpload?: string;
 }
 
-export interface Facts extends Pick<Generated<typeof semesters>, 'rules' | 'dates'> {
+export interface Facts extends Pick<Generated<typeof semesters>, 'system' | 'rules' | 'deadline'> {
   students: readonly Student[];
   /** The number of the results folder. */
   folder: number;
 }
 
-export const firstFacts = ({ works, rules, dates }: Generated<typeof semesters>): Facts => ({
+export const firstFacts = ({ works, system, rules, deadline }: Generated<typeof semesters>): Facts => ({
+  system,
   rules,
-  dates,
+  deadline,
   folder: 0,
   students: names.map((name, i) => ({
     name,
     work: works[i] && { ...works[i], version: 0 },
     overrides: [],
-    extensions: {},
+    cell: '',
   })),
 });
 
 /** The teacher writes an override before the new submission of the same week arrives. */
-export function afterWeek(facts: Facts, { submission, override, extension, rules, dates, hasNewFolder }: Week): Facts {
+export function afterWeek(facts: Facts, week: Week): Facts {
+  const { submission, override, extension, entry, rules, deadline, hasNewFolder } = week;
   const students = facts.students.map((student, i): Student => {
-    const { name, work, overrides, extensions } = student;
+    const { work, overrides, cell, firstUpload = cell } = student;
+    const entered = entry?.who === i ? entry.cell : cell;
     return {
-      name,
+      ...student,
+      cell: entered === 'earlier' ? firstUpload : entered,
       work: submission?.who === i ? { ...submission.work, version: (work?.version ?? 0) + 1 } : work,
       overrides:
         override?.who === i
           ? [...overrides, { ...override, givenFor: override.hasFor ? forOf(student) : '' }]
           : overrides,
-      extensions: extension?.who === i ? { ...extensions, [extension.place]: extension.day } : extensions,
+      extension: extension?.who === i ? extension.day : student.extension,
     };
   });
   return {
+    ...facts,
     students,
     rules: rules ?? facts.rules,
-    dates: dates ?? facts.dates,
+    deadline: deadline ?? facts.deadline,
     folder: facts.folder + Number(hasNewFolder),
   };
 }
 
-/** Returns the facts after the teacher has confirmed each override, and has answered each question about lateness. */
-export function afterAnswers(facts: Facts, answer: Week['answer']): Facts {
+/** Returns the facts after the teacher has confirmed each override, and has given this mark to all work without a time. */
+export function afterAnswers(facts: Facts, value: number): Facts {
   const students = facts.students.map((own): Student => {
     const givenFor = forOf(own);
     const student = { ...own, overrides: own.overrides.map((each) => ({ ...each, givenFor })) };
     if (!student.work || expectedMark(facts, student) !== undefined) return student;
-    if (answer === 'excuse')
-      return { ...student, extensions: { ...own.extensions, inCourse: acceptedDay(facts, student) } };
-    return {
-      ...student,
-      overrides: [...student.overrides, { target: 'submitted', value: student.work.day, givenFor }],
-    };
+    return { ...student, overrides: [...student.overrides, { target: 'mark', value, givenFor }] };
   });
   return { ...facts, students };
 }
 
 /** Returns `undefined` if the student must get no grade. */
 export function expectedMark(facts: Facts, student: Student): number | undefined {
-  const { work, overrides, extensions } = student;
+  const { work, overrides, extension = 0 } = student;
   const last = new Map(overrides.map((each) => [each.target, each]));
   if ([...last.values()].some(({ givenFor }) => givenFor !== forOf(student))) return undefined;
   if (last.has('mark')) return last.get('mark')?.value;
@@ -142,13 +149,23 @@ export function expectedMark(facts: Facts, student: Student): number | undefined
     shareOf(facts, work, stage, stage === 'election' ? last.get('points') : undefined),
   );
   const onTime = (100 * sum(shares)) / stages.length;
-  const day = last.get('submitted')?.value ?? work?.day ?? 0;
-  const markWith = (deadline: number): number =>
-    onTime * (1 - Math.min(50, percentPerDay * Math.max(0, day - deadline)) / 100);
-  const deadline = Math.max(facts.dates.deadline, ...Object.values(extensions));
-  const isClear =
-    last.has('submitted') || markWith(deadline) === markWith(Math.max(deadline, acceptedDay(facts, student)));
-  return isClear ? markWith(deadline) : undefined;
+  if (facts.system === 'moodle' || !work) return onTime;
+  if (work.isMailed) return undefined;
+  const days = Math.max(0, work.day - Math.max(facts.deadline, extension));
+  return onTime * (1 - Math.min(50, percentPerDay * days) / 100);
+}
+
+/** Returns whether the upload may write into a student's cell. */
+export const mayWrite = ({ name, cell }: Student, flag: Week['flag']): boolean =>
+  cell === '' || (flag === 'all' && cell !== 'EX') || flag === names.indexOf(name);
+
+/** `grades`: the uploaded grades by the students' names. */
+export function afterUpload(facts: Facts, grades: ReadonlyMap<string, number>): Facts {
+  const students = facts.students.map((student): Student => {
+    const cell = grades.get(student.name)?.toFixed(2);
+    return cell ? { ...student, cell, firstUpload: student.firstUpload ?? cell } : student;
+  });
+  return { ...facts, students };
 }
 
 function shareOf({ rules }: Facts, work: Work | undefined, name: string, override: Override | undefined): number {
@@ -161,16 +178,6 @@ function shareOf({ rules }: Facts, work: Work | undefined, name: string, overrid
   return (override?.value ?? sum(passed.map(({ points }) => points))) / sum(counted.map(({ points }) => points));
 }
 
-/** Returns the last day that the worksheet shows to be on time in Moodle. */
-const acceptedDay = (facts: Facts, student: Student): number =>
-  Math.max(
-    facts.dates.hasDueDateColumn ? facts.dates.dueDate : 0,
-    isLateInMoodle(facts, student) ? 0 : (student.work?.day ?? 0),
-  );
-
-const isLateInMoodle = ({ dates }: Facts, { work, extensions }: Student): boolean =>
-  (work?.day ?? 0) > Math.max(dates.dueDate, extensions.inMoodle ?? 0);
-
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 
 const forOf = ({ work }: Student): string => (work ? forFiles(filesOf(work)) : 'for: none');
@@ -182,56 +189,48 @@ export function filesOf(work: Work | undefined): Record<string, string> {
   );
 }
 
-/** Each submission has its own minute, so that new files always have a new time. Deadlines are later on their day. */
-export function formatWorksheet(facts: Facts): string {
-  const dueDate = (cell: string): string[] => (facts.dates.hasDueDateColumn ? [cell] : []);
-  const rows = facts.students.map((student, i) => {
-    const { name, work, extensions } = student;
-    const status = [
-      work ? 'Submitted for grading' : 'No submission',
-      ...(extensions.inMoodle ? [`Extension granted until: ${extensions.inMoodle} December 2026 23:59`] : []),
-      ...(isLateInMoodle(facts, student) ? ['10 hours late'] : []),
-    ];
-    const time = work ? `${work.day} December 2026 10:0${work.version}` : '-';
-    return [
-      `Participant ${i + 1}`,
-      name,
-      status.join(' - '),
-      ...dueDate(`${facts.dates.dueDate} December 2026 23:59`),
-      '',
-      100,
-      time,
-    ];
-  });
-  const head = [
-    'Identifier',
-    'Full name',
-    'Status',
-    ...dueDate('Due date'),
-    'Grade',
-    'Maximum grade',
-    'Last modified (submission)',
-  ];
-  return [head, ...rows].join('\n');
+export const loginOf = ({ name }: Student): string => `${name.toLowerCase()}1`;
+
+/** Returns the beginning of the paths of a student's files. */
+export function prefixOf({ system }: Facts, student: Student): string {
+  const { name, work } = student;
+  if (work?.isMailed) return `${loginOf(student)}/`;
+  if (system === 'moodle') return `${name}_${names.indexOf(name) + 1}_assignsubmission_file/`;
+  return `HW_${loginOf(student)}_attempt_2026-12-0${work?.day}-10-00-00_`;
 }
 
-export function formatCourse({ rules, dates, students }: Facts): string {
+/** In both systems, the name is the second column, and the grade is the fourth. */
+export function formatRoster({ system, deadline, students }: Facts): string {
+  if (system === 'blackboard')
+    return [
+      'Last Name,First Name,Username,Raft Weekend [Total Pts: 100 Score] |1',
+      ...students.map((each) => `,${each.name},${loginOf(each)},${each.cell}`),
+    ].join('\n');
+  const statusOf = ({ work }: Student): string => ((work?.day ?? 0) > deadline ? 'Submitted - 1 day late' : '');
+  return [
+    'Identifier,Full name,ID number,Grade,Maximum grade,Status',
+    ...students.map(
+      (each, i) => `Participant ${i + 1},${each.name},${loginOf(each)},${each.cell},100,${statusOf(each)}`,
+    ),
+  ].join('\n');
+}
+
+export function formatCourse({ system, rules, deadline, students }: Facts): string {
   const formatOverride = ({ target, value, givenFor }: Override): string => {
     const rule = {
       mark: `mark: ${value}`,
       points: `stage: 3, points: ${value}`,
-      submitted: `submitted: 2026-12-0${value} 12:00`,
     };
     return [rule[target], 'reason: oral', givenFor].filter(Boolean).join(', ');
   };
   return [
     `stages: [${rules.stages}]`,
     `milestones: ${rules.milestones}`,
-    `deadline: 2026-12-0${dates.deadline}`,
+    `deadline: 2026-12-0${deadline}`,
     'timezone: UTC',
-    `late: { percent-per-day: ${rules.percentPerDay}, at-most: 50 }`,
+    ...(system === 'blackboard' ? [`late: { percent-per-day: ${rules.percentPerDay}, at-most: 50 }`] : []),
     'extensions:',
-    ...students.flatMap(({ name, extensions: { inCourse } }) => (inCourse ? `  ${name}: 2026-12-0${inCourse}` : [])),
+    ...students.flatMap(({ name, extension }) => (extension ? `  ${name}: 2026-12-0${extension}` : [])),
     'overrides:',
     ...students.flatMap(({ name, overrides }) =>
       overrides.map((each) => `  - { student: ${name}, ${formatOverride(each)} }`),

@@ -25,39 +25,22 @@ const download = (passes: number): Buffer =>
 
 /** Returns the suggested lines as the teacher completes them. */
 const complete = ({ offers }: CountedReport, value: number): string =>
-  `${offers?.[0]?.lines.join('\n').replaceAll('TIME', '2026-12-02 10:00').replaceAll('NUMBER', String(value))}\n`;
+  `${offers?.[0]?.lines.join('\n').replaceAll('NUMBER', String(value))}\n`;
 
-test('files that differ at an equal time are a question, which only their override ends', async () => {
+test.for([
+  '',
+  'overrides:\n',
+  'overrides: []\n',
+  'overrides: { student: ben, mark: 5, reason: oral, for: none }\n',
+  'overrides:\n- { student: ben, mark: 5, reason: oral, for: none }\nscale: 100\n',
+])('the offered block can be pasted after %j', async (rules) => {
   const { write, run } = createSmallClass();
-  const course = write('course.yaml', `stages: 3\n${perDay}`);
-  write('class/a.zip', download(2));
-  await run({ course, roster: write('roster.csv', worksheet()) });
-  write('roster.csv', worksheet('20.00'));
-  write('class/a.zip', download(1));
-  const { counted, grade } = await run();
-  expect(grade).toBe('');
-  expect(counted.students[0]?.questions).toEqual([expect.stringMatching(/files differ.*Download.*"submitted"/)]);
-  expect(counted.offers?.[0]?.advice).toContain(course);
-
-  for (const rule of ['stage: 3, points: 35', 'mark: 35']) {
-    write('course.yaml', `stages: 3\n${perDay}overrides: { student: Ada, ${rule}, reason: oral, ${forSolution(1)} }`);
-    expect((await run()).grade).toBe('');
-  }
-
-  write('course.yaml', `stages: 3\n${perDay}${complete(counted, 35)}`);
-  const decided = await run();
-  expect([decided.grade, listActions(decided.counted), decided.counted.offers]).toEqual(['9', [], []]);
-});
-
-test('an edit of an unpacked download is a question, because the next download would undo it', async () => {
-  const { write, run } = createSmallClass();
-  const file = 'class/Ada_7_assignsubmission_file/election.ts';
-  write(file, solution(1));
-  await run({ course: write('course.yaml', 'stages: 3\n'), roster: write('roster.csv', worksheet()) });
-  write(file, solution(2));
-  expect(await run()).toMatchObject({ grade: '', text: expect.stringMatching(/files differ.*override/) });
-  write(file, solution(1));
-  expect((await run()).grade).toBe('10');
+  write('class/ada/election.test.ts', '');
+  const course = write('course.yaml', `stages: 3\n${rules}`);
+  appendFileSync(course, complete((await run({ course })).counted, 60));
+  const { report, counted } = await run();
+  expect(report.students.map(({ mark }) => mark?.value)).toEqual(rules.includes('ben') ? [60, 5] : [60]);
+  expect(counted.offers).toEqual([]);
 });
 
 test('the suggested points of two stages keep the deduction for lateness', async () => {
@@ -110,7 +93,6 @@ test.for([
 test.for([
   ['mark: 50', '50', 'the mark is now 20 of 100'],
   ['stage: election, points: 50', '50', 'the files now earn 20 of 100 points'],
-  ['submitted: "2026-12-03 10:00"', '16', 'the mark is now 20 of 100'],
   ['stage: election, file: "election.ts"', '20', 'the mark is now 20 of 100'],
 ])('the override %s applies only to the files that `for` names', async ([rule = '', grade, earned = '']) => {
   const { write, run } = createSmallClass();
@@ -119,13 +101,13 @@ test.for([
   write('class/ada/election.ts', solution(2));
   const roster = write('roster.csv', list());
   for (const ending of ['', `, ${forSolution(1)}`, ', for: none']) {
-    const course = write('course.yaml', `stages: 3\n${perDay}overrides:\n${offered}\n${line(ending)}\n`);
+    const course = write('course.yaml', `stages: 3\noverrides:\n${offered}\n${line(ending)}\n`);
     const { counted, grade: withheld } = await run({ course, roster, regrade: true, newCalculation: true });
     expect([withheld, listActions(counted)]).toMatchObject([
       '',
-      [{ kind: 'blank', text: expect.stringContaining('line 7') }],
+      [{ kind: 'blank', text: expect.stringContaining('line 4') }],
     ]);
-    expect(counted.offers?.[0]?.lines[0]?.split(' # ')).toEqual([offered, expect.stringContaining(earned)]);
+    expect(counted.offers?.[0]?.lines[1]?.split(' # ')).toEqual([offered, expect.stringContaining(earned)]);
     appendFileSync(course, complete(counted, 0));
     expect((await run()).grade).toBe(grade);
   }
@@ -202,38 +184,30 @@ test('Moodle gets no comments, and a row only if its grade changes', async () =>
   expect((await run({ roster: write('roster.csv', worksheet('10.00', 'Read my notes.')) })).grades).toEqual([]);
 });
 
-test('Moodle gets a tiny grade in place of 0, which a later run recognizes', async () => {
-  const { write, run, result } = createSmallClass(['3']);
+test('Moodle gets a tiny grade in place of 0, and its export then shows no difference', async () => {
+  const { write, run } = createSmallClass(['3']);
   write('class/a.zip', download(0));
   const { grade, text } = await run({ roster: write('roster.csv', worksheet()) });
   expect([grade, text]).toEqual(['0.000001', expect.stringContaining('gets the grade 0.')]);
-  rmSync(result('settings.json'));
-  write('class/a.zip', download(1));
-  expect((await run({ roster: write('roster.csv', worksheet('0.00')) })).grade).toBe('10');
+  const second = await run({ roster: write('roster.csv', worksheet('0.00')) });
+  expect([second.grades, listActions(second.counted)]).toEqual([[], []]);
 });
 
 test.for([
-  [49.5, '50', 49.5, '50'],
-  [49.5, '60', 49.5, '60'],
-  [4, '4', 4.4, '4.4'],
-])(
-  'a run wrote %s, the roster has %s, and the calculation %s: the cell gets %s',
-  async ([first, cell, second, grade]) => {
-    const { write, run } = createSmallClass();
-    const course = (points: unknown): string =>
-      write(
-        'course.yaml',
-        `stages: 3\noverrides: { student: ada, stage: 3, points: ${points}, reason: oral, ${forSolution(1)} }`,
-      );
-    write('class/ada/election.ts', solution(1));
-    await run({ course: course(first), roster: write('roster.csv', list()) });
-    write('roster.csv', list(String(cell)));
-    course(second);
-    for (const later of [await run(), await run()])
-      expect([later.grade, listActions(later.counted)]).toEqual([grade, []]);
-    expect((await run({ replaceGrade: ['ada'] })).grade).toBe(String(second));
-  },
-);
+  [worksheet('16'), false],
+  [worksheet('16.00'), true],
+  [worksheet('17'), true],
+  [list('16'), true],
+  [list('16.20'), false],
+] as const)('only Moodle rounds the mark 16.2 (%#)', async ([roster, isListed]) => {
+  const { write, run } = createSmallClass();
+  write('class/Ada/election.ts', solution(1));
+  const { text } = await run({
+    course: write('course.yaml', 'stages: 3\nscale: 162'),
+    roster: write('roster.csv', roster.replace(',100,', ',162,')),
+  });
+  expect(text.includes('--replace-grade')).toBe(isListed);
+});
 
 test('a class’s ZIP file is refused only if a student’s name is in a code page', async () => {
   const { write, run } = createSmallClass(['3']);

@@ -16,7 +16,7 @@ const override = (rule: string, student = 'ada'): string =>
 function createClass(files: Files, courseFiles: Files = {}, stage = ['3']) {
   const small = createSmallClass(stage);
   for (const [name, text] of Object.entries(files)) small.write(`class/${name}`, text);
-  const submitted = Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(/.*_/, ''), text]));
+  const submitted = Object.fromEntries(Object.entries(files).map(([name, text]) => [name.replace(/.*[_/]/, ''), text]));
   const [course] = Object.entries(courseFiles).map(([name, text]) =>
     small.write(name, text.replace('FOR', forFiles(submitted))),
   );
@@ -27,7 +27,7 @@ function createClass(files: Files, courseFiles: Files = {}, stage = ['3']) {
 const full = { 'ada_7_1_election.ts': solution(99) };
 const partial = { 'ada_7_1_election.ts': solution(1) };
 const archive = { 'ada_7_2_rest.rar': 'Rar!' };
-const late = (passes: number): Files => ({ 'ada_LATE_7_1_election.ts': solution(passes) });
+const mailed = { 'ada/election.ts': solution(1) };
 const best = 'stages: 3\nbest: { count: 1, of: [7, 9] }';
 
 test.for<[string, Files, string | undefined, RegExp[]]>([
@@ -40,9 +40,7 @@ test.for<[string, Files, string | undefined, RegExp[]]>([
     [/rar/],
   ],
   ['an archive that may have a better choice', { ...full, ...archive }, best, [/rar/]],
-  ['lateness without a time', late(1), perDay, [/late.*"submitted"/]],
-  ['lateness beside an extension', late(1), `${perDay}extensions: { ada: 2026-12-04 }`, [/"submitted"/]],
-  ['lateness and an archive', { ...late(1), 'ada_LATE_7_2_rest.rar': 'Rar!' }, perDay, [/rar/, /"submitted"/]],
+  ['work without a time', mailed, perDay, [/time.*"mark"/]],
 ])('%s leaves the mark open, and names the remedy', async ([, files, rules, questions]) => {
   const { counted, grade } = await createClass(files, rules ? { 'course.yaml': rules } : {}).grade();
   const [row] = counted.students;
@@ -62,10 +60,7 @@ test.for<[string, Files, string, string]>([
   ],
   ['an archive and points by hand', { ...full, ...archive }, `stages: 3-4${override('stage: 4, points: 0')}`, '50'],
   ['an archive and a mark by hand', { ...partial, ...archive }, `stages: 3${override('mark: 7')}`, '7'],
-  ['lateness with a flat penalty', late(1), `${deadline}late: { percent-per-day: 20, at-most: 20 }`, '8'],
-  ['lateness without a penalty', late(1), `${deadline}late: { percent-per-day: 0 }`, '10'],
-  ['lateness without points', late(0), perDay, '0'],
-  ['lateness with a time by hand', late(1), perDay + override('submitted: 2026-12-04'), '7'],
+  ['work without a time and a mark by hand', mailed, perDay + override('mark: 7'), '7'],
 ])('%s gives a certain mark', async ([, files, rules, expected]) => {
   const { counted, grade } = await createClass(files, { 'course.yaml': rules }).grade();
 

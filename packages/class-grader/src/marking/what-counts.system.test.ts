@@ -22,10 +22,14 @@ test('a run that omits or changes the course or the seed of the gradebook is ref
   expect([(await run({ course: copy, newCalculation: true })).grade, (await run()).grade]).toEqual(['10', '10']);
 });
 
-test('a look at one stage before the first gradebook leaves no trace', async () => {
+test('a look at one stage gives marks too, so other options need a confirmation', async () => {
   const { roster, run } = createClass();
   await run({ stage: ['9'], seed: 5 });
-  expect(await run({ roster })).toMatchObject({ grade: '10', text: expect.stringContaining('Seed: 1\n') });
+  await expect(run({ roster })).rejects.toThrow('--stage gossip --seed 5');
+  expect(await run({ roster, newCalculation: true })).toMatchObject({
+    grade: '10',
+    text: expect.stringContaining('Seed: 1\n'),
+  });
 });
 
 test('without a course and --stage, each submitted stage has points, but there is no total, mark or upload', async () => {

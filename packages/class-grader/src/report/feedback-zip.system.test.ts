@@ -35,21 +35,20 @@ test.for([[[person(8, 'Jo_Ann Lee'), person(7, 'Jo_Ann Lee')]], [[]]])(
   },
 );
 
-test('a blank and a stranger get no page, and a grade of the teacher hides the calculated mark', async () => {
+test('a blank and a stranger get no page, and a page says that the learning system’s grade can differ', async () => {
   const files = {
     'Ada_1_assignsubmission_file/election.ts': solution(1),
     'Ben_2_assignsubmission_file/election.test.ts': '',
     'Cy_3_assignsubmission_file/election.ts': solution(1),
   };
   expect(await readPages(files, [person(1, 'Ada', '', '70'), person(2, 'Ben')])).toEqual({
-    'Ada_1_assignsubmission_file_/feedback.html': expect.not.stringContaining('Mark:'),
+    'Ada_1_assignsubmission_file_/feedback.html': expect.stringMatching(/Mark: 10 of 100.*learning system can differ/s),
   });
 });
 
 test('the page of a group has its number, and nothing about a member', async () => {
   const rules = `deadline: 2026-12-01
 timezone: UTC
-late: { percent-per-day: 10 }
 extensions: { Ada Roe: 2026-12-24 }
 overrides:
   - { student: Ada Roe, stage: 3, points: 77, reason: hospital, ${forSolution(1)} }
@@ -66,7 +65,7 @@ overrides:
 });
 
 test.for([
-  ['stages: 3\nscale: 20', /Mark: 2 of 20.*2 of 20 is 10 of 100/s, undefined],
+  ['stages: 3\nscale: 20', /Mark: 2 of 20.*can differ/s, undefined],
   [`stages: 3\noverrides: { student: Ben, mark: 66, reason: oral, ${forSolution(1)} }`, /^(?!.*Mark:)/s, 'Ada; Ben'],
 ] as const)(
   'with %j, a group’s page has the calculation, or the report names the members',

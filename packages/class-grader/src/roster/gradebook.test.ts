@@ -31,8 +31,8 @@ function fillColumn(file: string | Buffer, column: string | undefined, ...submis
     submissions.map((student) => ({ student, stages })),
     [],
   );
-  const marker = createMarker(students, undefined, roster, {});
-  const { text, findings } = fillGradebook(report, roster, marker.people, { ownGrades: {}, replaced: [] });
+  const marker = createMarker(students, undefined, roster);
+  const { text, findings } = fillGradebook(report, roster, marker.people, []);
   return {
     lines: text.trim().split('\r\n'),
     aboutColumn: findings.flatMap(({ kind, text }) => (kind === 'warning' ? text : [])),

@@ -8,7 +8,7 @@ import type { Teacher } from './teacher.ts';
 interface Progress {
   teacher: Teacher;
   stages: readonly string[];
-  /** The students whose files and time the teacher has once mixed up, or whose override is outdated. */
+  /** The students whose override is outdated. */
   unclear: Set<number>;
 }
 
@@ -26,8 +26,6 @@ export async function play(event: Event, progress: Progress): Promise<void> {
 
 const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
   'second-download': submitAgain,
-  'old-worksheet': submitAgain,
-  'old-download': submitAgain,
 
   async 'late-report'(scene) {
     if (scene.before.system !== 'blackboard' || !hasOneHandIn(scene.student)) return;
@@ -59,7 +57,7 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
 
   async 'other-rules'(scene) {
     const { teacher, before } = scene;
-    if (!before.hasRules) return;
+    if (!before.hasRules || before.system !== 'blackboard') return;
     teacher.given = { ...before, percentPerDay: before.percentPerDay + 1 };
     await assert.rejects(teacher.grade(teacher.options()), /--new-calculation/);
     await check(scene, { ...teacher.options(), newCalculation: true });
@@ -82,7 +80,7 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
     await check(scene, { ...teacher.options(), newCalculation: true });
   },
 
-  /** Earlier releases wrote no settings. An appeal shows whether their grades are recognized. */
+  /** Earlier releases wrote no settings. */
   async upgrade(scene) {
     const { teacher, student } = scene;
     teacher.remove('class-graded/settings.json');
@@ -91,9 +89,9 @@ const events: Record<Event['kind'], (scene: Scene) => Promise<void>> = {
   },
 };
 
-/** The student hands in other work one day later. With Moodle, the teacher may first renew only the download or the worksheet. */
+/** The student hands in other work one day later. */
 async function submitAgain(scene: Scene): Promise<void> {
-  const { teacher, before, student, kind, form, unclear } = scene;
+  const { teacher, before, student, form, unclear } = scene;
   // In these folders, the new files would overwrite the old ones.
   if (before.system === 'list' || (isMoodle(before) && before.layout === 'flat') || !hasOneHandIn(student)) return;
   const team = studentsOf(before).filter(
@@ -101,15 +99,9 @@ async function submitAgain(scene: Scene): Promise<void> {
   );
   const { passes, daysLate, version = 0 } = student;
   change(scene, { passes: (passes % 5) + 1, daysLate: daysLate + 1, version: version + 1, form }, team);
-  // A time that cannot be read does not show a new hand-in.
-  const hasTimes = isMoodle(before) && !team.some(({ hasUnreadableTime }) => hasUnreadableTime);
-  const mistake = hasTimes && kind !== 'second-download' ? kind : undefined;
-  if (mistake) for (const { id } of team) unclear.add(id);
   // An override does not outlast the files that it was given for.
   for (const { id } of team.filter((each) => before.hasRules && (each.override || each.hasAppeal))) unclear.add(id);
-  if (mistake === 'old-download') await check(scene);
   teacher.download();
-  if (mistake === 'old-worksheet') await check(scene, teacher.options(teacher.export(before)));
   await check(scene);
 }
 

@@ -1,6 +1,6 @@
-/** Checks the outcome of one run: each cell is the true grade, the teacher's own, or is listed and stays as it was. */
+/** Checks the outcome of one run: an empty cell gets the true grade, and any other stays as it was. Each blank and each difference is listed. */
 import assert from 'node:assert/strict';
-import { type Class, handGradeOf, type Student, studentsOf, trueGrade } from './model.ts';
+import { type Class, type Student, studentsOf, trueGrade } from './model.ts';
 import { cellOf, type Outcome } from './teacher.ts';
 
 interface Expectation {
@@ -20,19 +20,16 @@ function expectGrade(given: Class, student: Student, outcome: Outcome, { stages,
   const [cell, grade] = [cellOf(table, student, title), trueGrade(given, student, stages)];
   const context = `student ${student.id}: expected ${grade}, found "${cell}"\n${lines.join('\n')}`;
   const isOverridden = given.hasRules && student.override !== undefined;
-  const handGrade = title === undefined ? handGradeOf(given, student) : '';
   const about = lines.filter((line) => isAbout(line, student)).join('\n');
-  // A learning system gets no row without a grade, and a list keeps its cell.
-  const unchanged = given.system === 'list' ? cellOf(exported, student, title) : undefined;
-  const isTrue =
-    isGrade(findShownCell(given, student, outcome, cell), grade) ||
-    (cell === unchanged && isGrade(findRoundedGrade(student, outcome, title), grade));
+  const before = cellOf(exported, student, title) ?? '';
+  // A learning system gets no row without a new grade, and a list keeps its cell.
+  const unchanged = given.system === 'list' ? before : undefined;
+  const isTrue = showsGrade(given, student, { before, cell, lines }, grade);
   const isBlank = grade === undefined || (!isTrue && unclear?.has(student.id));
-  if (handGrade !== '') assert.ok(cell === unchanged || cell?.replace(/\.0+$/, '') === handGrade, context);
-  else if (isBlank) {
-    assert.equal(cell, unchanged, context);
-    assert.match(about, /No grade|without a submission/, `the blank is not listed: ${context}`);
-  } else assert.ok(isTrue, context);
+
+  if (isBlank || before !== '') assert.equal(cell, unchanged, context);
+  if (isBlank) assert.match(about, /No grade|without a submission|has no grade/, `the blank is not listed: ${context}`);
+  else assert.ok(isTrue, context);
   if (!given.system.startsWith('moodle')) return;
   assert.doesNotMatch(table[0]?.join() ?? '', /comments/, 'the upload would replace the comments');
   // A student without a grade is listed with the open question, and the run that gives the grade lists the draft.
@@ -45,17 +42,24 @@ export function expectRefusal({ lines, table }: Outcome, wayOut: RegExp): void {
   assert.match(lines.findLast((line) => line.startsWith('No gradebook')) ?? '', wayOut);
 }
 
-/** Returns the cell after the upload. Moodle gets no row for a grade that it already has. */
-const findShownCell = (given: Class, student: Student, { exported }: Outcome, cell?: string): string | undefined =>
-  cell ?? (given.system.startsWith('moodle') ? cellOf(exported, student) : undefined);
-
-/** Returns the uploaded grade if the roster rounds it. Such a cell may be the teacher's, so it stays while this grade is true. */
-function findRoundedGrade(student: Student, { uploaded, exported }: Outcome, title?: string): string | undefined {
-  const exact = title === undefined ? uploaded.get(student.id) : undefined;
-  return Number(exact) === Number(cellOf(exported, student)) ? undefined : exact;
+/** Returns whether the grade is in the upload, in the roster, or in the line that offers to replace the roster's. */
+function showsGrade(
+  given: Class,
+  { number, login }: Student,
+  { before, cell, lines }: { before: string; cell: string | undefined; lines: readonly string[] },
+  grade: number | undefined,
+): boolean {
+  if (before === '') return isGrade(cell, grade);
+  const line = lines.find((each) => [number, login].some((key) => each.includes(`--replace-grade ${key}`)));
+  return line
+    ? isGrade(/calculated grade is ([\d.]+)\. /.exec(line)?.[1], grade)
+    : isGrade(before, grade, roundingOf(given));
 }
 
-const isGrade = (cell: string | undefined, grade: number | undefined): boolean =>
-  grade !== undefined && cell !== '' && Math.abs(Number(cell) - grade) < 0.011;
+/** Returns by how much an exported grade can differ from the stored one. */
+const roundingOf = ({ system, decimals }: Class): number => (system.startsWith('moodle') ? 0.5 / 10 ** decimals : 0);
+
+const isGrade = (cell: string | undefined, grade: number | undefined, rounding = 0): boolean =>
+  grade !== undefined && cell !== '' && Math.abs(Number(cell) - grade) < 0.011 + rounding;
 
 const isAbout = (line: string, { name }: Student): boolean => name.split(' ').every((word) => line.includes(word));

@@ -35,12 +35,11 @@ async function gradeFirst(teacher: Teacher): Promise<void> {
   const first = await teacher.grade(teacher.options());
   expectGrades(given, first, given);
   teacher.upload(first);
-  const isMoodle = given.system.startsWith('moodle');
   const exported = rosterOf(given, (student) => cellOf(first.table ?? [], student) ?? handGradeOf(given, student));
   const second = await teacher.grade(teacher.options(exported));
   assert.deepEqual(
     second.table,
-    isMoodle ? first.table?.slice(0, 1) : first.table,
+    given.system === 'list' ? first.table : first.table?.slice(0, given.system === 'canvas' ? 2 : 1),
     'a second run changes the gradebook',
   );
   assert.doesNotMatch(second.lines.join('\n'), /gradebook (gets|changes)|in the last run, now/);

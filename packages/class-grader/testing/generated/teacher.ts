@@ -15,8 +15,6 @@ export interface Outcome {
   table: string[][] | undefined;
   /** The roster with the grades that the learning system had before this run. */
   exported: string[][];
-  /** The exact grades behind that roster, by the students' ids. */
-  uploaded: ReadonlyMap<number, string>;
 }
 
 export class Teacher {
@@ -59,11 +57,13 @@ export class Teacher {
     );
   }
 
-  /** Returns the roster as the learning system exports it, with rounded grades. */
-  export(given: Class = this.given): string[][] {
+  /** Returns the roster as the learning system exports it. Only Moodle rounds the grades. */
+  export(): string[][] {
+    const { given } = this;
+    const decimals = given.system.startsWith('moodle') ? given.decimals : 2;
     return rosterOf(given, (student: Student) => {
       const grade = this.#uploaded.get(student.id) ?? handGradeOf(given, student);
-      return /^\d/.test(grade) ? Number(grade).toFixed(given.decimals) : grade;
+      return /^\d/.test(grade) ? Number(grade).toFixed(decimals) : grade;
     });
   }
 
@@ -81,7 +81,7 @@ export class Teacher {
     const { lines } = await markFolder(join(this.#root, 'class'), options);
     const file = join(this.#root, 'class-graded', 'gradebook.csv');
     const table = existsSync(file) ? parse(readFileSync(file), { bom: true }) : undefined;
-    return { lines, table, exported: this.export(), uploaded: new Map(this.#uploaded) };
+    return { lines, table, exported: this.export() };
   }
 
   /** A new override gets the fingerprint that a run into another folder shows. */

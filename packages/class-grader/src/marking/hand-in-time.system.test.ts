@@ -1,13 +1,17 @@
-/** Tests that the files and the time of a grade come from one hand-in of one student. */
+/** Tests which files and which time a grade comes from, and that only an exact time deducts. */
+import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { zip } from '../../testing/archives.ts';
 import { createSmallClass, forSolution, solution } from '../../testing/small-class.ts';
 
 type Files = Record<string, string | Buffer>;
 
-const rules = 'deadline: 2026-12-01\ntimezone: UTC\nlate: { percent-per-day: 10 }\nstages: ';
+const deadline = 'deadline: 2026-12-01\ntimezone: UTC\n';
+const deduction = 'late: { percent-per-day: 10 }\n';
 
+/** Only the course for Blackboard has `late`. */
 function createClass(files: Files, roster: string, stages = '3') {
+  const rules = `${deadline}${roster === blackboard ? deduction : ''}stages: `;
   const small = createSmallClass();
   for (const [path, data] of Object.entries(files)) small.write(`class/${path}`, data);
   const options = { roster: small.write('roster.csv', roster), course: small.write('course.yaml', rules + stages) };
@@ -38,8 +42,8 @@ test.for<[string, Files, string, string, RegExp]>([
     'a late helper',
     { [attempt(1, 'election.ts')]: `import './a.ts';${solution(1)}`, [attempt(3, 'a.ts')]: '' },
     blackboard,
-    '',
-    /attempts that differ.*"submitted"/,
+    '8',
+    /gets/,
   ],
   [
     'an unreadable attempt',
@@ -52,8 +56,8 @@ test.for<[string, Files, string, string, RegExp]>([
     'a late file of another name',
     { 'leejo_7_5_election.ts': solution(1), 'leejo_LATE_7_9_final.ts': solution(2) },
     canvas,
-    '',
-    /as late, but gives no time.*"submitted"/,
+    '20',
+    /gets/,
   ],
   [
     'a late report in Canvas',
@@ -69,7 +73,7 @@ test.for<[string, Files, string, string, RegExp]>([
     '',
     /No grade was entered/,
   ],
-  ['a second download', { 'a.zip': zipOf(inMoodle, 1), 'a (1).zip': zipOf(inMoodle, 2, 6) }, late, '18', /gets/],
+  ['a second download', { 'a.zip': zipOf(inMoodle, 1), 'a (1).zip': zipOf(inMoodle, 2, 6) }, late, '20', /gets/],
   [
     'two downloads of one time',
     { 'a.zip': zipOf(inMoodle, 1), 'b.zip': zipOf(inMoodle, 2) },
@@ -88,12 +92,11 @@ test.for<[string, Files, string, string, RegExp]>([
     'a download and its unpacked copy',
     { 'a.zip': zipOf(inMoodle, 1), [`a/${inMoodle}`]: solution(1) },
     late,
-    '9',
+    '10',
     /gets/,
   ],
-  ['a removed submission', { [inMoodle]: solution(1) }, moodle('No submission'), '', /shows no submission/],
-  ['a row without a time', { [inMoodle]: solution(1) }, moodle('Nessuna consegna'), '', /export it again/],
-  ['mailed work beside a late time', { 'Jo Lee/election.ts': solution(1) }, late, '', /not from Moodle/],
+  ['mailed work in Moodle', { 'Jo Lee/election.ts': solution(1) }, late, '10', /gets/],
+  ['mailed work in Blackboard', { 'lee/election.ts': solution(1) }, blackboard, '', /unknown.* is 10 of 100.*"mark"/],
   ['a draft', { [inMoodle]: solution(1) }, moodle('Entwurf (nicht abgegeben)', 1), '10', /Jo Lee: .*draft/],
 ])('%s gives its grade, or a blank with the reason', async ([, files, roster, grade, line]) => {
   expect(await createClass(files, roster).grade()).toMatchObject({ grade, text: expect.stringMatching(line) });
@@ -101,7 +104,7 @@ test.for<[string, Files, string, string, RegExp]>([
 
 test.for([
   ['2026-12-01-20', '5'],
-  ['2026-12-02-20', ''],
+  ['2026-12-02-20', '4.5'],
 ])('with a punctual stage, another stage of %s gives "%s"', async ([time, grade]) => {
   const files = {
     [attempt(1, 'election.ts')]: solution(1),
@@ -110,16 +113,20 @@ test.for([
   expect((await createClass(files, blackboard, '[3, 9]').grade()).grade).toBe(grade);
 });
 
-test('the download and the worksheet of Moodle must change together', async () => {
-  const { write, run, grade } = createClass({ 'a.zip': zipOf(inMoodle, 1) }, moodle('Submitted', 1));
-  await grade();
-  write('class/a.zip', zipOf(inMoodle, 2));
-  expect([(await run()).grade, (await run()).grade]).toEqual(['', '']);
-  write('roster.csv', late);
-  expect((await run()).grade).toBe('18');
-  write('roster.csv', moodle('Submitted - 1 day late', 3));
-  expect(await run()).toMatchObject({ grade: '', text: expect.stringContaining('Download the submissions') });
-  expect([(await run({ regrade: true })).grade, (await run()).grade]).toEqual(['16', '16']);
+/** Lee submits stage 03 on time, one stage of `best` on time, and the other two days late. */
+test.for([
+  ['a worse late stage does not count', ['gossip', 99], ['snapshots', 0], '100', 'gossip'],
+  ['a better late stage counts', ['gossip', 0], ['snapshots', 99], '80', 'snapshots'],
+  ['the punctual stage wins a tie', ['gossip', 99], ['snapshots', 99], '100', 'gossip'],
+  ['the punctual stage wins a tie in any order', ['snapshots', 99], ['gossip', 99], '100', 'snapshots'],
+] as const)('with best, %s', async ([, [punctual, punctualPasses], [delayed, delayedPasses], expected, chosen]) => {
+  const files = {
+    [attempt(1, 'election.ts')]: solution(99),
+    [attempt(1, `${punctual}.ts`)]: solution(punctualPasses, punctual),
+    [attempt(3, `${delayed}.ts`)]: solution(delayedPasses, delayed),
+  };
+  const { grade, counted } = await createClass(files, blackboard, '3\nbest: { count: 1, of: [7, 9] }').grade();
+  expect([grade, counted.students[0]?.counting?.chosen]).toEqual([expected, [chosen]]);
 });
 
 test('an override of the points does not hide the lateness of an ambiguous submission', async () => {
@@ -129,66 +136,53 @@ test('an override of the points does not hide the lateness of an ambiguous submi
 });
 
 test.for([
-  ['no extension', '', '8', true],
-  ['an extension that the student has kept', 'extensions: { Jo Lee: 2026-12-03 }', '10', undefined],
-  ['an extension that the student has missed', 'extensions: { Jo Lee: 2026-12-02 }', '9', true],
-  [
-    'an earlier time',
-    `overrides: { student: Jo Lee, submitted: 2026-12-01, reason: mail, ${forSolution(1)} }`,
-    '10',
-    undefined,
-  ],
-] as const)('with %s, the reports call work late only if the mark does', async ([, rule, expected, isLate]) => {
-  const roster = moodle('Submitted for grading - 1 day 10 hours late', 3);
-  const { grade, report } = await createClass({ [inMoodle]: solution(1) }, roster, `3\n${rule}`).grade();
-  expect([grade, report.students[0]?.late]).toEqual([expected, isLate]);
-});
-
-test.for([
-  ['Submitted for grading', '', ''],
-  ['Zur Bewertung abgegeben', '', ''],
-  ['Submitted for grading - 10 hours late', '', '9'],
-  ['Zur Bewertung abgegeben - 10 Stunden später', '', '9'],
-  ['Remis pour évaluation - En retard de 10 heures', '', '9'],
-  ['Enviado para calificar', '', ''],
-  ['Enviado para calificar - 10 horas después', '', '9'],
-  ['Enviado para avaliação - 10 horas atrasado', '', '9'],
-  ['Consegnato per la valutazione - 10 ore in ritardo', '', '9'],
-  ['評定のために提出済み', '', ''],
-  ['評定のために提出済み - 10 時間 遅く提出', '', '9'],
-  ['Przesłane do oceny', '', ''],
-  ['Przesłane do oceny - 10 godz. po terminie', '', '9'],
-  ['Submitted for grading', 'extensions: { Jo Lee: 2026-12-02 }', '10'],
-  [
-    'Submitted for grading',
-    `overrides: { student: Jo Lee, submitted: 2026-12-03, reason: mail, ${forSolution(1)} }`,
-    '8',
-  ],
-] as const)('after the deadline, the status %j and the rule %j give the grade %s', async ([status, rule, expected]) => {
-  const { grade } = createClass({ [inMoodle]: solution(1) }, moodle(status, 2), `3\n${rule}`);
+  ['no extension', '', '8'],
+  ['an extension that the student has kept', 'extensions: { lee: 2026-12-03 }', '10'],
+  ['an extension that the student has missed', 'extensions: { lee: 2026-12-02 }', '9'],
+] as const)('in Blackboard, %s gives %s', async ([, rule, expected]) => {
+  const { grade } = createClass({ [attempt(3, 'election.ts')]: solution(1) }, blackboard, `3\n${rule}`);
   expect((await grade()).grade).toBe(expected);
 });
 
-test('a deadline before Moodle’s due date offers the known time twice, and its correction needs no confirmation', async () => {
-  const { grade, write } = createClass({ [inMoodle]: solution(1) }, moodle('Submitted for grading', 2));
-  const { text, counted } = await grade();
-  expect(text).toMatch(/No grade for Jo Lee: .*correct "deadline"/);
-  expect(counted.offers?.map(({ lines }) => lines)).toEqual([
-    ['overrides:', `  - { student: 7, submitted: "2026-12-02 10:00", reason: "TEXT", ${forSolution(1)} } # Jo Lee`],
-    ['extensions:', '  7: 2026-12-02 10:00 # Jo Lee'],
-  ]);
-  write('course.yaml', `${rules.replace('12-01', '12-02')}3`);
-  expect((await grade()).grade).toBe('10');
+test.for([
+  ['Moodle', inMoodle, late],
+  ['Canvas', 'leejo_LATE_7_9_election.ts', canvas],
+] as const)('a download of %s is refused with `late`, and otherwise gets only a label', async ([, file, roster]) => {
+  const { grade, write, result } = createClass({ [file]: solution(1) }, roster);
+  write('course.yaml', `${deadline}${deduction}stages: 3`);
+  await expect(grade()).rejects.toThrow(/Delete "late".*own policy.*change the grade there/);
+  expect(existsSync(result(''))).toBe(false);
+
+  write('course.yaml', `${deadline}stages: 3`);
+  expect(await grade()).toMatchObject({ grade: '10', report: { students: [{ late: true }] } });
 });
 
-test('without a worksheet, only a mark that depends on Moodle’s time stays blank, and the report asks for it once', async () => {
+test.for([
+  ['Submitted for grading', undefined],
+  ['Zur Bewertung abgegeben - 10 Stunden später', true],
+  ['Remis pour évaluation - En retard de 10 heures', true],
+  ['評定のために提出済み', undefined],
+  ['評定のために提出済み - 10 時間 遅く提出', true],
+] as const)('the status %j has the label "late": %s', async ([status, isLate]) => {
+  const { grade, report } = await createClass({ [inMoodle]: solution(1) }, moodle(status, 2)).grade();
+  expect([grade, report.students[0]?.late]).toEqual(['10', isLate]);
+});
+
+test('with `late`, plain folders are blank until a mark override, and the report names the other remedy once', async () => {
   const { write, run } = createSmallClass();
-  for (const [i, name] of ['Ada', 'Ben', 'Cy'].entries())
-    write(`class/${name}_${i}_assignsubmission_file/election.ts`, solution(i));
-  write('class/Dan/election.ts', solution(1));
-  const { report, text } = await run({ course: write('course.yaml', `${rules}3`) });
-  expect(report.students.map(({ mark }) => mark?.value)).toEqual([0, undefined, undefined, 10]);
-  expect(text.match(/--roster/g)).toHaveLength(1);
+  for (const [i, name] of ['Ada', 'Ben', 'Cy'].entries()) write(`class/${name}/election.ts`, solution(i));
+  const runWith = (rules: string) => run({ course: write('course.yaml', `stages: 3\n${rules}`), newCalculation: true });
+  const overrides = `overrides:
+  - { student: Ben, stage: 3, points: 50, reason: oral, ${forSolution(1)} }
+  - { student: Cy, mark: 15, reason: mail, ${forSolution(2)} }`;
+
+  const { report, text } = await runWith(deadline + deduction + overrides);
+  expect(report.students.map(({ mark }) => mark?.value)).toEqual([undefined, undefined, 15]);
+  expect(report.students.map(({ mark }) => mark?.reason !== undefined)).toEqual([true, true, false]);
+  expect(text.match(/delete "late"/g)).toHaveLength(1);
+
+  const without = await runWith(deadline + overrides);
+  expect([without.report.students.map(({ mark }) => mark?.value), without.report.warnings]).toEqual([[0, 50, 15], []]);
 });
 
 const list = 'Name,Number,Login\n山田 花子,2026034,alice\n鈴木 太郎,2026056,ben77';
