@@ -68,16 +68,16 @@ test('starts at the report’s call, and moves by call or by event', () => {
 });
 
 test('only the last call of an event says what the event did, and the state has only the fields that change', () => {
-  const stateWith = (size: number) => ({ me: 'n1', store: { size, unused: 'x'.repeat(60) } });
+  const stateWith = (size: number, term = 1) => ({ me: 'n1', term, store: { size, unused: 'x'.repeat(60) } });
   const trace = [
     { kind: 'boot', at: 0, node: 'n1', saved: {}, state: stateWith(0) },
     { kind: 'timer', at: 1, node: 'n1', timer: 'tick', state: stateWith(1) },
     { kind: 'save', at: 1, node: 'n1', changes: { size: 1 } },
+    { kind: 'timer', at: 2, node: 'n1', timer: 'tick', state: stateWith(1, 2) },
   ] as unknown as Trace<Shape>;
   const failure = failureOf({ trace, calls: [callOf(0, ['x = 1'], 1), callOf(1, ['x = 2'], 1)] });
-  expect(screenAfter(failure)).toMatch(
-    /↳ x = 2.*store.size: 0 → 1\n +saves size=1\n +State of n1: store.size = 1\n\n/s,
-  );
+  expect(screenAfter(failure)).toMatch(/↳ x = 2.*store.size: 0 → 1\n +saves size=1\n +n1 also has: term = 1\n\n/s);
+  expect(screenAfter(failure, 'down')).toMatch(/term: 1 → 2\n +n1 also has: store.size = 1\n\n/);
   expect(screenAfter(failure, 'previous')).not.toContain('size');
 });
 

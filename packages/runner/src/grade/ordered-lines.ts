@@ -13,29 +13,54 @@ export function orderedLines(call: CallValues, formatGap?: (count: number) => st
   const placeOf = ({ file, line }: Omit<CodeLine, 'text'>): string => `${file}:${line}`;
   const ofRuns = new Set(all.flatMap(({ file, lines }) => lines.map((line) => placeOf({ file, line }))));
   const shown: ExplainedLine[] = [];
-  /** For each depth: how far its lines move to the right, and the indent of its latest statement. */
-  const levels: { shift: number; indent: number }[] = [];
+  const levels: Level[] = [];
+  const listed = new Set<string>();
+  const isListed = (line: CodeLine): boolean => listed.has(placeOf(line));
   let latest: CodeLine[] = [];
-  for (const { omitted, ...run } of withoutRepeatedObjects(formatGap ? foldLongLoops(all) : all)) {
+  for (const run of withoutRepeatedObjects(formatGap ? foldLongLoops(all) : all)) {
     // An `else` belongs to no statement, so it goes with the line after it.
     const isOwn = (each: CodeLine): boolean => run.lines.includes(each.line + Number(!ofRuns.has(placeOf(each))));
     const own = call.lines.filter((each) => each.file === run.file && isOwn(each));
-    const indent = own[0]?.text.search(/\S/) ?? 0;
-    const shift = levels[run.depth]?.shift ?? (levels.at(-1)?.indent ?? indent - 2) + 2 - indent;
     // Several statements on one line, and the passes of a loop on one line, share their code.
     const added = own.filter((each) => levels.length !== run.depth + 1 || !latest.includes(each));
+    const isBrief =
+      (run.depth >= Math.max(1, levels.length) && signature.test(`${own[0]?.text}`)) || added.every(isListed);
+    const move = enterLevel(levels, run.depth, own[0]?.text.search(/\S/) ?? 0);
     if (added.length > 0) latest = own;
-    levels.length = run.depth;
-    levels.push({ shift, indent: indent + shift });
-    const move = (spaces: string): string => ' '.repeat(Math.max(0, spaces.length + shift));
-    shown.push(...added.map((each) => ({ ...each, text: each.text.replace(/^\s*/, move), runs: [] })));
-    const text = omitted ? formatGap?.(omitted) : formatRun(run, run.begins ? run.repetitions.slice(-1) : []);
-    if (text) shown.at(-1)?.runs.push(text);
+    for (const each of added) listed.add(placeOf(each));
+    shown.push(...(isBrief ? shorten(added) : added).map((each) => ({ ...each, text: move(each.text), runs: [] })));
+    shown.at(-1)?.runs.push(...textsOf(run, formatGap));
   }
   // These are constants, and the lines after the last recorded value.
-  const listed = ofRuns.union(new Set(shown.map(placeOf)));
-  return [...shown, ...call.lines.flatMap((each) => (listed.has(placeOf(each)) ? [] : { ...each, runs: [] }))];
+  const rest = call.lines.filter((each) => !ofRuns.has(placeOf(each)) && !isListed(each));
+  return [...shown, ...rest.map((each) => ({ ...each, runs: [] }))];
 }
+
+const signature = /\) *(:.*)?(=> )?\{$/;
+
+/** Only the first run of a pass names it. */
+function textsOf(run: FoldedRun, formatGap?: (count: number) => string): string[] {
+  const text = run.omitted ? formatGap?.(run.omitted) : formatRun(run, run.begins ? run.repetitions.slice(-1) : []);
+  return text ? [text] : [];
+}
+
+/** A running function: how far its lines move to the right, and where its latest statement begins. */
+type Level = { shift: number; column: number };
+
+/** Ends the deeper levels. Returns a function that moves a line of this level to its place. */
+function enterLevel(levels: Level[], depth: number, indent: number): (text: string) => string {
+  const shift = levels[depth]?.shift ?? (levels.at(-1)?.column ?? indent - 2) + 2 - indent;
+  levels.length = depth;
+  levels.push({ shift, column: indent + shift });
+  return (text) => text.replace(/^\s*/, (spaces) => ' '.repeat(Math.max(0, spaces.length + shift)));
+}
+
+/** Keeps only the beginning of a helper's signature, or of a statement that is already shown. */
+const shorten = (lines: readonly CodeLine[]): CodeLine[] =>
+  lines.slice(0, 1).map((each) => {
+    const start = /^\s*.{0,56}(?= |$)/.exec(each.text)?.[0] ?? each.text;
+    return { ...each, text: start === each.text && lines.length === 1 ? start : `${start} …` };
+  });
 
 /** Replaces the middle passes of a loop, with the helpers that they call, by one run that counts them. */
 function foldLongLoops(runs: readonly FoldedRun[]): FoldedRun[] {
