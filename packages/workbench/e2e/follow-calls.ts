@@ -1,10 +1,10 @@
 /** Follows a failure call by call. The workbench and the site share these checks. */
 import { readFileSync } from 'node:fs';
 import { checkpointFile, findStage } from '@weekend/workshop/stages';
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { type } from './site/student.ts';
-import { axeFinds } from './visit.ts';
+import { axeFinds, patience } from './visit.ts';
 
 const checkpoint = (stage: string, step: number): string =>
   readFileSync(checkpointFile(findStage(stage), step), 'utf8');
@@ -41,12 +41,16 @@ export async function checkCalls(page: Page, url: string): Promise<void> {
   await note.filter({ hasText: 'n2xxx' }).waitFor();
   expect(await note.innerText()).toContain('"<b>  n2x');
   const passes = valuesOf(page, 'const twice');
-  await passes.getByText('3 more').click();
-  expect((await passes.innerText()).match(/twice = \d+/g)).toEqual([0, 2, 4, 6, 8, 10].map((n) => `twice = ${n}`));
+  const readPasses = async () => (await passes.innerText()).match(/(?<=twice = )\d+/g)?.join();
+  expect(await readPasses()).toBe('0,2,8,10');
+  expect(await valuesOf(page, 'let tries').innerText()).toMatch(/tries = 5.*tries = 6/s);
+  await passes.getByText('2 more').click();
+  expect(await readPasses()).toBe('0,2,4,6,8,10');
 
   await bar.getByRole('combobox').selectOption({ index: (await bar.locator('option').count()) - 1 });
   await note.filter({ hasText: 'n3xxx' }).waitFor();
   await page.locator('.lanes-deciding.lanes-selected').waitFor();
+  expect(await readPasses()).toBe('0,2,4,6,8,10');
   const count = await bar.locator('option').count();
   for (let number = count; number > 0; number--) {
     await chosen.filter({ hasText: `Call ${number} of ${count}:` }).waitFor({ state: 'attached' });
@@ -70,6 +74,61 @@ export async function checkCalls(page: Page, url: string): Promise<void> {
   await bar.getByRole('button', { name: 'Grade and show all values' }).click();
   await chosen.filter({ hasText: `Call ${count} of ${count}:` }).waitFor({ state: 'attached' });
   await passes.filter({ hasText: 'twice = 15' }).waitFor();
+}
+
+/** Waits until nothing covers or clips the first line of an element. */
+async function expectInView(element: Locator): Promise<void> {
+  const isInView = (each: Element): boolean => {
+    const { left, top } = each.getBoundingClientRect();
+    return each.contains(document.elementFromPoint(left + 20, top + 8));
+  };
+  await expect.poll(() => element.evaluate(isInView), { timeout: patience }).toBe(true);
+}
+
+/** The helper is far above its caller, so the first values are not those with the lowest line number. */
+const withFarHelper = `function forget(state: { votedFor: unknown }) {
+  state.votedFor = null;
+}${'\n'.repeat(80)}${checkpoint('election', 3).replace(/onRequestVote\([^{]*\{\n/, '$&    const asker = from;\n    if (asker) forget(state);\n')}`;
+
+export async function checkScrolling(page: Page, url: string): Promise<void> {
+  await gradeText(page, url, 'election/one-vote-a-term', withFarHelper);
+  const calls = page.locator('.call-bar').getByRole('combobox');
+  const event = page.locator('.lanes-selected');
+  const values = valuesOf(page, 'const asker');
+  const openTab = (name: string) => page.locator('.tabs').getByRole('button', { name }).click();
+  const scrollAway = () => page.locator('.cm-scroller').evaluate((box) => box.scrollTo(0, 0));
+  await page.getByRole('button', { name: 'Show all values' }).click();
+  await expectInView(values);
+  await page.locator('.diagram-window').evaluate((box) => (box.style.height = '170px'));
+  const votes = await calls.locator('option', { hasText: 'onRequestVote' }).allTextContents();
+  for (const label of votes) {
+    await scrollAway();
+    await calls.selectOption({ label });
+    await expectInView(values);
+    await expectInView(event);
+  }
+  await page.locator('.diagram-window').evaluate((box) => (box.style.height = ''));
+
+  await page.setViewportSize({ width: 360, height: 480 });
+  await openTab('Scene');
+  await expectInView(event);
+  await page.locator('.lanes-event:has(+ .lanes-selected)').click();
+  const link = page.getByRole('button', { name: 'Show the lines of this event' });
+  await expectInView(link);
+  await link.click();
+  await expectInView(values.filter({ hasText: 'n2' }));
+
+  // The marks and the values move with their lines. Once they are drawn again, their numbers are outdated.
+  await page.locator('.cm-line', { hasText: 'onRequestVote(' }).click();
+  await page.keyboard.press('ArrowUp');
+  await page.keyboard.insertText('\n');
+  await values.waitFor();
+  await openTab('Scene');
+  await page.locator('.lanes-deciding').click();
+  await link.click();
+  await page.getByText('Your code has changed since this grade.').waitFor();
+  await page.locator('.cm-line', { hasText: 'const asker' }).waitFor();
+  expect(await page.locator('.cm-line.ran, .line-values').count()).toBe(0);
 }
 
 export async function checkCallsWithoutEvents(page: Page, url: string): Promise<void> {

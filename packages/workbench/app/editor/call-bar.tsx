@@ -4,7 +4,7 @@ import type { WireFailure } from '../../server/http-types.ts';
 import { words } from '../messages/words.ts';
 import { findCalls } from '../pages/grade/calls/select-calls.ts';
 import type { Calls, CallsState } from '../pages/grade/calls/use-calls.ts';
-import { isInFile, type Selection } from '../pages/grade/marks.ts';
+import { hasEditedLine, type Selection } from '../pages/grade/marks.ts';
 import type { EditorStage } from './data.ts';
 import { workspace } from './workspace.tsx';
 
@@ -18,12 +18,7 @@ export const CallBar: FunctionComponent<CallBarProps & { stage: EditorStage }> =
   const { stage, failure, state, selection } = props;
   const w = words.value.editor.calls;
   const lines = selection.marks.kind === 'ran' ? selection.marks.lines : [];
-  const isEdited = Object.entries(workspace.filesOf(stage)).some(([path, source]) => {
-    const texts = source.split('\n');
-    return lines.some(
-      (each) => each.text && isInFile(path, each) && each.text.trimEnd() !== texts[each.line - 1]?.trimEnd(),
-    );
-  });
+  const isEdited = Object.entries(workspace.filesOf(stage)).some((file) => hasEditedLine(selection.marks, ...file));
   const kind = isEdited && state.kind !== 'loading' ? 'changed' : state.kind;
 
   async function open(): Promise<void> {

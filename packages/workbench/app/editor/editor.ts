@@ -62,6 +62,12 @@ export function createEditor(parent: HTMLElement, stage: EditorStage, file: stri
       marks = next;
       const starts = drawMarks(view, file, marks);
       if (starts.length === 0 || isTyping()) return;
+      const first =
+        next.kind === 'ran' && next.calls && next.lines.find((each) => each.runs?.length && isInFile(file, each));
+      if (first) {
+        const { from } = view.state.doc.line(first.line);
+        return view.dispatch({ effects: EditorView.scrollIntoView(from, { y: 'start', yMargin: 40 }) });
+      }
       const cursorLine = view.state.doc.lineAt(view.state.selection.main.head).from;
       const range = EditorSelection.range(Math.max(...starts), Math.min(...starts));
       // A wrong helper and its correct call can both be marked. The edited line stays, and moves only if it is hidden.
@@ -122,9 +128,9 @@ function createState(stage: EditorStage, file: string): EditorState {
 /** Returns the positions at which the marked lines start. */
 function drawMarks(view: EditorView, file: string, marks: Marks): number[] {
   const { doc } = view.state;
-  const lines = new Set(markedLines(marks, file, doc.toString()).filter((line) => line <= doc.lines));
+  const lines = new Set(markedLines(marks, file, doc.toString()));
   const starts = [...lines].map((line) => doc.line(line).from);
-  const own = marks.kind === 'ran' ? marks.lines.filter((each) => isInFile(file, each)) : [];
+  const own = marks.kind === 'ran' ? marks.lines.filter((each) => isInFile(file, each) && lines.has(each.line)) : [];
   const decorations = [...lines].map((line) => {
     const isOther = own.some((each) => each.line === line && each.isFromOtherCall);
     return Decoration.line({ class: isOther ? 'ran other-call' : marks.kind }).range(doc.line(line).from);

@@ -8,33 +8,40 @@ export const setValues: StateEffectType<readonly MarkedLine[]> = StateEffect.def
 
 const valuesField = StateField.define<readonly MarkedLine[]>({
   create: () => [],
-  update: (lines, { effects }) => effects.find((effect) => effect.is(setValues))?.value ?? lines,
+  update(lines, { effects, docChanged, changes, startState, newDoc }) {
+    const move = (line: number): number => newDoc.lineAt(changes.mapPos(startState.doc.line(line).from, 1)).number;
+    const moved = docChanged ? lines.map((each) => ({ ...each, line: move(each.line) })) : lines;
+    return effects.find((effect) => effect.is(setValues))?.value ?? moved;
+  },
 });
 
 export const lineValues: Extension = [
   valuesField,
   EditorView.decorations.compute(['doc', valuesField], (state) => {
     const decorations = state.field(valuesField).flatMap((marked) => {
-      const shown = marked.line <= state.doc.lines ? state.doc.line(marked.line) : undefined;
-      if (!marked.runs?.length || !shown || shown.text.trimEnd() !== marked.text?.trimEnd()) return [];
-      const widget = new ValuesWidget(marked.runs, shown.text.search(/\S/));
+      const shown = state.doc.line(marked.line);
+      if (!marked.runs?.length || shown.text.trimEnd() !== marked.text?.trimEnd()) return [];
+      const widget = new ValuesWidget(marked.runs, shown.text);
       return Decoration.widget({ widget, block: true, side: 1 }).range(shown.to);
     });
     return Decoration.set(decorations, true);
   }),
 ];
 
-/** Further passes of a loop are folded, so that the code stays readable. */
-const maxOpenRuns = 3;
+/** The middle passes of a loop are folded, so that the code stays readable. The last pass and the final check stay visible. */
+const openRunsAtEachEnd = 2;
+
+/** The texts of the lines whose passes the student has unfolded. The editor creates a widget again when it comes into view. */
+const unfoldedLines = new Set<string>();
 
 class ValuesWidget extends WidgetType {
   readonly runs: readonly string[];
-  readonly indent: number;
+  readonly code: string;
 
-  constructor(runs: readonly string[], indent: number) {
+  constructor(runs: readonly string[], code: string) {
     super();
     this.runs = runs;
-    this.indent = indent;
+    this.code = code;
   }
 
   override eq({ runs }: ValuesWidget): boolean {
@@ -43,17 +50,24 @@ class ValuesWidget extends WidgetType {
 
   toDOM(view: EditorView): HTMLElement {
     const rows = this.runs.map((run) => element('p', `↳ ${run}`));
-    const folded = rows.length > maxOpenRuns + 1 ? rows.splice(maxOpenRuns) : [];
+    const folded = rows.slice(openRunsAtEachEnd, -openRunsAtEachEnd);
     const more = element('details', element('summary', words.peek().editor.calls.more(folded.length)), ...folded);
-    more.ontoggle = () => view.requestMeasure();
-    const box = element('div', ...rows, folded.length > 0 ? more : '');
+    more.open = unfoldedLines.has(this.code);
+    more.ontoggle = () => {
+      unfoldedLines[more.open ? 'add' : 'delete'](this.code);
+      view.requestMeasure();
+    };
+    const box = element('div', ...(folded.length > 1 ? rows.toSpliced(openRunsAtEachEnd, folded.length, more) : rows));
     box.className = 'line-values';
-    box.style.setProperty('--indent', `${this.indent}ch`);
+    box.style.setProperty('--indent', `${this.code.search(/\S/)}ch`);
     return box;
   }
 }
 
-function element(tag: string, ...children: (Node | string)[]): HTMLElement {
+function element<Tag extends 'p' | 'div' | 'details' | 'summary'>(
+  tag: Tag,
+  ...children: (Node | string)[]
+): HTMLElementTagNameMap[Tag] {
   const created = document.createElement(tag);
   created.append(...children);
   return created;

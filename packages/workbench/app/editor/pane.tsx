@@ -3,10 +3,10 @@
 import { useSignal } from '@preact/signals';
 import { dirname, relative } from 'pathe';
 import type { ComponentChildren, FunctionComponent } from 'preact';
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { isSourcePath } from '../../server/editor/source-path.ts';
 import { words } from '../messages/words.ts';
-import { isInFile, type Marks, position, tab } from '../pages/grade/marks.ts';
+import { isInFile, type Marks, position, tab, withTexts } from '../pages/grade/marks.ts';
 import { onSaveKey } from '../save-key.ts';
 import { CallBar, type CallBarProps } from './call-bar.tsx';
 import { type EditorStage, loadEditorData } from './data.ts';
@@ -36,7 +36,7 @@ export async function loadPane(): Promise<FunctionComponent<PaneProps>> {
 }
 
 const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[] }> = (props) => {
-  const { stages, marks, firstFunction, isStepPassed } = props;
+  const { stages, firstFunction, isStepPassed } = props;
   const stage = stages.find(({ name }) => name === props.stage) as EditorStage;
   const selected = useSignal(stage.file);
   const notice = useSignal('');
@@ -49,13 +49,21 @@ const EditorPane: FunctionComponent<PaneProps & { stages: readonly EditorStage[]
   const file = selected.value in files ? selected.value : stage.file;
   const open = { stages, stage, file };
   const clicked = position.value;
+  const marks = useMemo(
+    () => withTexts(props.marks, workspace.isSaved(stage) ? files : {}),
+    [JSON.stringify(props.marks)],
+  );
   const w = words.value.editor;
 
   useLayoutEffect(() => {
     editor.current = createEditor(parent.current as HTMLElement, stage, file);
     return editor.current.destroy;
   }, [file]);
-  useLayoutEffect(() => editor.current?.mark(marks), [file, tab.value, JSON.stringify(marks)]);
+  useLayoutEffect(() => editor.current?.mark(marks), [file, tab.value, marks]);
+  useLayoutEffect(() => {
+    const lines = marks.kind === 'ran' && marks.calls ? marks.lines : [];
+    selected.value = [file, ...Object.keys(files)].find((path) => lines.some((each) => isInFile(path, each))) ?? file;
+  }, [marks]);
   useLayoutEffect(() => {
     const showsFailure = marks.kind === 'ran' && marks.lines.length > 0;
     if (firstFunction && !showsFailure) editor.current?.showFunction(firstFunction);

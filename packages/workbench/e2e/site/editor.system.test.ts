@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { launch } from '../browser.ts';
-import { checkCalls, checkCallsWithoutEvents } from '../follow-calls.ts';
+import { checkCalls, checkCallsWithoutEvents, checkScrolling } from '../follow-calls.ts';
 import { axeFinds } from '../visit.ts';
 import { copySite } from './copy-site.ts';
 import { correct, storedText, type, visitSite } from './student.ts';
@@ -93,5 +93,6 @@ test('a low window folds the film, a paste is indented, and typing closes a tool
 test('the editor shows each call of a failure with its values', { timeout, tags: ['browser'] }, async () => {
   const { page, server } = await visitSite(browser, site);
   await checkCalls(page, server.url);
+  await checkScrolling(page, server.url);
   await checkCallsWithoutEvents(page, server.url);
 });

@@ -8,7 +8,7 @@ import { Scroller } from '../../scroller.tsx';
 import { Lanes } from '../parts/lanes.tsx';
 import { InputPicture } from '../pictures/input-picture.tsx';
 import { LinkedText } from './linked-text.tsx';
-import { type Selection, selectEvent } from './marks.ts';
+import { callsOf, type Selection, selectEvent, tab } from './marks.ts';
 
 export interface PictureProps {
   failure: WireFailure;
@@ -28,6 +28,10 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
   const { trace = [], input, explanation } = failure;
   const place = useRef<HTMLElement>(null);
   const isCut = useSignal(false);
+  useLayoutEffect(() => {
+    place.current?.querySelector('.lanes-selected')?.scrollIntoView({ block: 'nearest' });
+    isCut.value = Boolean(place.current?.scrollTop);
+  }, [event, tab.value]);
   useLayoutEffect(() => {
     const box = place.current as HTMLElement;
     const hasEvents = input?.kind !== 'points' && input?.kind !== 'machines';
@@ -56,6 +60,11 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
           />
         )}
       </Scroller>
+      {event !== undefined && callsOf(failure, event).length > 0 && (
+        <button type="button" class="narrow-only to-lines" onClick={() => (tab.value = 'code')}>
+          {w.film.showLines}
+        </button>
+      )}
     </>
   );
 };

@@ -21,8 +21,11 @@ interface Selection extends Pick<DrawOptions, 'verdict' | 'captions'> {
 }
 
 export function Lanes<S extends Shape>(props: { trace: Trace<S> } & LayoutOptions & Selection): JSX.Element {
-  const { trace, deciding, keep, lanes, maxEvents } = props;
-  const layout = useMemo(() => layOut(trace, props), [trace, deciding, `${keep}`, `${lanes}`, maxEvents]);
+  const { trace, deciding, keep = [], lanes, maxEvents, selected } = props;
+  const usual = useMemo(() => layOut(trace, props), [trace, deciding, `${keep}`, `${lanes}`, maxEvents]);
+  // The diagram of a long run leaves out events, but not the selected one.
+  const isLeftOut = selected !== undefined && !usual.events.some(({ index }) => index === selected);
+  const layout = isLeftOut ? layOut(trace, { ...props, keep: [...keep, selected] }) : usual;
   return <DrawnLanes {...props} layout={layout} />;
 }
 
