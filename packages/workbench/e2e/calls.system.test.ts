@@ -2,7 +2,7 @@
 // @module-tag release
 
 import { afterAll, beforeAll, describe, test } from 'vitest';
-import { checkCalls, checkCallsWithoutEvents, checkScrolling } from './follow-calls.ts';
+import { checkCalls, checkCallsWithoutEvents, checkLongRun, checkScrolling } from './follow-calls.ts';
 import { startVisit, type Visit } from './visit.ts';
 import { openWhole, type Whole } from './whole-repository.ts';
 
@@ -22,6 +22,8 @@ describe('the values of calls', { timeout: 300_000, tags: ['browser'] }, () => {
     checkCalls(walk.page, `${walk.origin}/`));
 
   test('come into view with their event, also on a phone', () => checkScrolling(walk.page, `${walk.origin}/`));
+
+  test('add their event to the diagram of a long run', () => checkLongRun(walk.page, `${walk.origin}/`));
 
   test('appear in a stage without events, but only if the failure repeats', () =>
     checkCallsWithoutEvents(walk.page, `${walk.origin}/`));

@@ -51,6 +51,7 @@ export async function checkCalls(page: Page, url: string): Promise<void> {
   await note.filter({ hasText: 'n3xxx' }).waitFor();
   await page.locator('.lanes-deciding.lanes-selected').waitFor();
   expect(await readPasses()).toBe('0,2,4,6,8,10');
+  expect(await bar.locator('.call-event').innerText()).toMatch(/^Event 6: .*n3/);
   const count = await bar.locator('option').count();
   for (let number = count; number > 0; number--) {
     await chosen.filter({ hasText: `Call ${number} of ${count}:` }).waitFor({ state: 'attached' });
@@ -129,6 +130,20 @@ export async function checkScrolling(page: Page, url: string): Promise<void> {
   await page.getByText('Your code has changed since this grade.').waitFor();
   await page.locator('.cm-line', { hasText: 'const asker' }).waitFor();
   expect(await page.locator('.cm-line.ran, .line-values').count()).toBe(0);
+}
+
+export async function checkLongRun(page: Page, url: string): Promise<void> {
+  const splitsVotes = checkpoint('election', 6).replaceAll('electionTimeout.max', 'electionTimeout.min + 1');
+  await gradeText(page, url, 'election/elects-and-stays', splitsVotes);
+  await page.getByRole('button', { name: 'Show all values' }).click();
+  const calls = page.locator('.call-bar').getByRole('combobox');
+  await calls.waitFor();
+  const drawn = await page.locator('.lanes-event').evaluateAll((all) => all.map(({ dataset }) => dataset.event));
+  const votes = await calls.locator('option', { hasText: 'onRequestVote at' }).allTextContents();
+  await calls.selectOption({ label: votes[0] ?? '' });
+  const event = page.locator('.lanes-selected');
+  await expectInView(event);
+  expect(drawn).not.toContain(await event.getAttribute('data-event'));
 }
 
 export async function checkCallsWithoutEvents(page: Page, url: string): Promise<void> {

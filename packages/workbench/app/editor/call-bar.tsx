@@ -1,10 +1,12 @@
 /** The bar below the editor. It names the call whose values the editor shows, and leads to the other calls. */
+import { numberEvents } from '@weekend/workshop/grade';
 import type { FunctionComponent } from 'preact';
 import type { WireFailure } from '../../server/http-types.ts';
 import { words } from '../messages/words.ts';
 import { findCalls } from '../pages/grade/calls/select-calls.ts';
 import type { Calls, CallsState } from '../pages/grade/calls/use-calls.ts';
 import { hasEditedLine, type Selection } from '../pages/grade/marks.ts';
+import { InlineCode } from '../pages/parts/inline-code.tsx';
 import type { EditorStage } from './data.ts';
 import { workspace } from './workspace.tsx';
 
@@ -28,6 +30,7 @@ export const CallBar: FunctionComponent<CallBarProps & { stage: EditorStage }> =
   }
 
   const reported = selection.calls === 'of-report' && failure.explanation.valuesFrom;
+  const listed = numberEvents(failure.explanation).find(({ event = -1 }) => event === selection.event);
   const status = {
     closed: reported
       ? w.ofReport(
@@ -43,6 +46,11 @@ export const CallBar: FunctionComponent<CallBarProps & { stage: EditorStage }> =
   return (
     <div class="row call-bar">
       <p role="status">{status}</p>
+      {kind === 'loaded' && listed?.number && (
+        <p class="call-event">
+          <InlineCode text={w.event(listed.number, listed.text)} />
+        </p>
+      )}
       {state.kind === 'loaded' && !isEdited ? (
         <CallChooser {...props} state={state} />
       ) : (

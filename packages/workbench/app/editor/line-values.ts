@@ -49,7 +49,7 @@ class ValuesWidget extends WidgetType {
   }
 
   toDOM(view: EditorView): HTMLElement {
-    const rows = this.runs.map((run) => element('p', `↳ ${run}`));
+    const rows: HTMLElement[] = this.runs.map((run) => element('p', `↳ ${run}`));
     const folded = rows.slice(openRunsAtEachEnd, -openRunsAtEachEnd);
     const more = element('details', element('summary', words.peek().editor.calls.more(folded.length)), ...folded);
     more.open = unfoldedLines.has(this.code);

@@ -44,6 +44,7 @@ export const editor = {
     previous: 'Previous call',
     next: 'Next call',
     numbered: (number: number, count: number, name: string) => `Call ${number} of ${count}: ${name}`,
+    event: (number: number, text: string) => `Event ${number}: ${text}`,
     ofEvent: (names: readonly string[]) =>
       names.length > 0 ? `${names.length} calls: ${names.join(', ')}` : 'Your code did not run in this event',
     more: (count: number) => `${count} more`,

@@ -45,6 +45,7 @@ export const editor: TranslatedWords<'editor'> = {
     previous: '前の呼び出し',
     next: '次の呼び出し',
     numbered: (number, count, name) => `呼び出し ${number}/${count}：${name}`,
+    event: (number, text) => `イベント ${number}：${text}`,
     ofEvent: (names) =>
       names.length > 0
         ? `${names.length} 回の呼び出し：${names.join('、')}`
