@@ -1,9 +1,11 @@
 /** Encrypts the test suites and the reference solutions, so that students do not find a solution by accident. */
+
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';
 import { seal } from '@weekend/sealed/file';
 import { displayPath, root } from '@weekend/system/paths';
+import { withoutMarks } from '@weekend/workshop/code/reasons';
 import type { Course } from '@weekend/workshop/marks/course';
 import { checkpointFiles, referenceFile, type Stage, stages } from '@weekend/workshop/stages';
 import { transform } from 'esbuild';
@@ -42,7 +44,7 @@ export function addReadableReferences(targetFolder: string, course: Course | und
 /** Returns the files that `unlock` writes, as JSON. The reference is the last, so that an interrupted `unlock` can be repeated. */
 export function packSolution(stage: Stage): string {
   const files = withImports([referenceFile(stage), ...checkpointFiles(stage)]).toReversed();
-  return JSON.stringify(files.map((file) => [displayPath(file), readFileSync(file, 'utf8')]));
+  return JSON.stringify(files.map((file) => [displayPath(file), withoutMarks(readFileSync(file, 'utf8'))]));
 }
 
 /** Minifies and encrypts a file. Comments and names would explain the solution if a student found the decrypted text. */

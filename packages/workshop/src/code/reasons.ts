@@ -1,4 +1,7 @@
-/** A *reason* is a line `// why: TEXT` in a solution. It explains the code below it, and is the only comment that a checkpoint keeps. */
+/**
+ * Reads the marks that a solution has for the generator of stubs and checkpoints. A *reason* is a line `// why: TEXT`. It explains
+ * the code below it, and is the only comment that a checkpoint keeps.
+ */
 
 const reasonLine = /^( *)\/\/ why: (.*\r?\n)/gm;
 
@@ -10,3 +13,13 @@ export const withoutReasons = (text: string): string => text.replaceAll(reasonLi
 
 /** Turns each reason into a plain comment on the same line. */
 export const unmarkReasons = (text: string): string => text.replaceAll(reasonLine, '$1// $2');
+
+/** Returns whether a line only instructs the generator of stubs and checkpoints: `// stub: …` or `// step 3`. */
+export const isGeneratorLine = (line: string): boolean => /^\s*\/\/ (stub:|step \d+( to \d+)?( only:|\s*$))/.test(line);
+
+/** Returns a solution as readers see it: without the generator's lines, and with its reasons as plain comments. */
+export const withoutMarks = (text: string): string =>
+  unmarkReasons(text)
+    .split('\n')
+    .filter((line) => !isGeneratorLine(line))
+    .join('\n');
