@@ -90,12 +90,7 @@ export const concurrency: Concurrency = {
   future<T>(): Future<T> {
     // stub: create a value that can be read before it arrives
     let settled = false;
-    let fulfil: (value: T) => void = () => {};
-    let fail: (error: unknown) => void = () => {};
-    const promise = new Promise<T>((resolve, reject) => {
-      fulfil = resolve;
-      fail = reject;
-    });
+    const { promise, resolve: deliver, reject: fail } = Promise.withResolvers<T>();
     // Without this handler, an error that arrives before the first reader would count as an unhandled rejection.
     promise.catch(() => {});
     const settle = (how: () => void) => {
@@ -105,7 +100,7 @@ export const concurrency: Concurrency = {
       return true;
     };
     return {
-      resolve: (value) => settle(() => fulfil(value)),
+      resolve: (value) => settle(() => deliver(value)),
       reject: (error) => settle(() => fail(error)),
       read: () => promise,
     };
