@@ -2,6 +2,8 @@
 import { notWritten } from '@weekend/protocol';
 import { entriesAfter, lastIndex, type Replication, replaceAfter, type State, termAt } from '@weekend/raft';
 
+// The framework handles a newer term first, with stage 03, and applies the entries up to `commitIndex` afterwards.
+// On a leader, it calls `sendEntries` for each follower, after a command and for every heartbeat.
 export const logReplication: Replication = {
   onElected(state) {
     // Only a leader's role has `nextIndex` and `matchIndex`, so the compiler needs this check.

@@ -4,6 +4,8 @@
  */
 import { entriesAfter, lastIndex, type Replication, replaceAfter, type State, termAt } from '@weekend/raft';
 
+// The framework handles a newer term first, with stage 03, and applies the entries up to `commitIndex` afterwards.
+// On a leader, it calls `sendEntries` for each follower, after a command and for every heartbeat.
 export const logReplication: Replication = {
   onElected(state) {
     // Only a leader's role has `nextIndex` and `matchIndex`, so the compiler needs this check.
@@ -88,6 +90,9 @@ function commit(state: State): void {
     // §5.4.2, Figure 8: a later leader can still replace an entry of an older term, although a majority has it.
     const isOwnTerm = termAt(state.log, index) === state.currentTerm;
     // §5.4: each later leader needs a vote from this majority. With half or fewer, it could win without the entry.
-    if (isOwnTerm && copies > (state.peers.length + 1) / 2) state.commitIndex = index;
+    if (isOwnTerm && copies > (state.peers.length + 1) / 2) {
+      state.commitIndex = index;
+      break;
+    }
   }
 }

@@ -2,6 +2,8 @@
 import { notWritten, type World } from '@weekend/protocol';
 import { type Answer, type KeyValue, type Raft, type State, sorted } from '@weekend/raft';
 
+// `propose` passes a command to stage 04, which appends it to the log and replicates it.
+// On every node, the framework calls `apply` for each committed entry, in the order of the log.
 export const kvStore: KeyValue = {
   onRequest(state, from, request, world, propose) {
     const { id, ask } = request;

@@ -2,6 +2,8 @@
 import { notWritten, type World } from '@weekend/protocol';
 import { type Answer, type KeyValue, type Raft, type State, sorted } from '@weekend/raft';
 
+// `propose` passes a command to stage 04, which appends it to the log and replicates it.
+// On every node, the framework calls `apply` for each committed entry, in the order of the log.
 export const kvStore: KeyValue = {
   onRequest(state, from, request, world, propose) {
     const { id, ask } = request;
@@ -30,6 +32,7 @@ export const kvStore: KeyValue = {
     // §8: only a leader can propose, so any other node refuses, and the client asks elsewhere.
     // §5.3: the leader does not reply yet, because it could still crash and lose the uncommitted entry.
     if (index === null) {
+      // `leader: null` is a simplification. In §8, the refusal names the leader, so the client need not search.
       const answer: Answer = { kind: 'not-leader', leader: null };
       world.send(from, { kind: 'Reply', id, answer });
     } else state.kv.writes.push({ from, id, index, term: state.currentTerm });
