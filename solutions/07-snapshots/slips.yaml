@@ -1,16 +1,16 @@
 # `onInstallSnapshot` sets and saves the snapshot and log, but does not restore the data and indexes.
 no-restore:
   step: 4
-  replace: "snapshots.onRestored(state, state.snapshot);"
+  replace: "snapshots.onRestored(state, snapshot);"
   with: ""
 
 # `onInstallSnapshot` returns early when its log already has the last entry, and so sends no reply.
 returns-without-reply:
   step: 4
-  replace: "if (termAt(state.log, lastIndex) !== lastTerm) {"
-  with: |-
-    if (termAt(state.log, lastIndex) === lastTerm) return;
-    {
+  replace: |-
+    world.send(from, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
+    return;
+  with: "return;"
 
 # `onInstallSnapshot` refuses with <=, so it also refuses the current leader.
 less-or-equal:
@@ -21,7 +21,7 @@ less-or-equal:
 # `onInstallSnapshot` installs the snapshot, but keeps its old log.
 log-not-replaced:
   step: 4
-  replace: "state.log = logAfter(state.snapshot, []);"
+  replace: "state.log = logAfter(snapshot, []);"
   with: ""
 
 # The follower sends the reply of step 5 unchanged, and so always requests part 0.

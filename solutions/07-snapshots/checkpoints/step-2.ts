@@ -1,14 +1,26 @@
 /** A correct file after step 2. `npm run stubs` generates it. */
 import { notWritten } from '@weekend/protocol';
-import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
+import {
+  entriesAfter,
+  type InstallSnapshot,
+  logAfter,
+  machineOf,
+  membersAt,
+  type Snapshots,
+  type State,
+  termAt,
+} from '@weekend/raft';
 
+// The framework writes what `take` returns, and calls `sendSnapshot` until a follower has the whole snapshot.
+// When a part arrives from the current leader, it first updates this node's term, role and election timer.
 export const snapshots: Snapshots = {
   take(state) {
     // §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
     const lastIndex = state.lastApplied;
     if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
+    const lastTerm = termAt(state.log, lastIndex) ?? 0;
     const { members } = membersAt(state, lastIndex);
-    return { lastIndex, lastTerm: termAt(state.log, lastIndex) ?? 0, members, machine: state.kv.machine };
+    return { lastIndex, lastTerm, members, machine: state.kv.machine };
   },
 
   onWritten(state, snapshot, world) {

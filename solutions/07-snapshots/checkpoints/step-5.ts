@@ -1,14 +1,26 @@
 /** A correct file after step 5. `npm run stubs` generates it. */
 import { notWritten } from '@weekend/protocol';
-import { entriesAfter, logAfter, machineOf, membersAt, type Snapshots, termAt } from '@weekend/raft';
+import {
+  entriesAfter,
+  type InstallSnapshot,
+  logAfter,
+  machineOf,
+  membersAt,
+  type Snapshots,
+  type State,
+  termAt,
+} from '@weekend/raft';
 
+// The framework writes what `take` returns, and calls `sendSnapshot` until a follower has the whole snapshot.
+// When a part arrives from the current leader, it first updates this node's term, role and election timer.
 export const snapshots: Snapshots = {
   take(state) {
     // §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
     const lastIndex = state.lastApplied;
     if (lastIndex - (state.snapshot?.lastIndex ?? 0) < state.compactAfter) return null;
+    const lastTerm = termAt(state.log, lastIndex) ?? 0;
     const { members } = membersAt(state, lastIndex);
-    return { lastIndex, lastTerm: termAt(state.log, lastIndex) ?? 0, members, machine: state.kv.machine };
+    return { lastIndex, lastTerm, members, machine: state.kv.machine };
   },
 
   onWritten(state, snapshot, world) {
@@ -42,14 +54,20 @@ export const snapshots: Snapshots = {
       return;
     }
     // Figure 13, rule 6: a log with the snapshot's last entry stays. The leader may have counted later entries.
-    if (termAt(state.log, lastIndex) !== lastTerm) {
-      const chunks = [message.data];
-      state.snapshot = { ...message.snapshot, chunks };
-      // Figure 13, rule 7: this log ends before the snapshot or conflicts with it, so none of its entries stays.
-      state.log = logAfter(state.snapshot, []);
-      snapshots.onRestored(state, state.snapshot);
-      world.save({ snapshot: state.snapshot, log: state.log });
+    // The test of `commitIndex` is optional here. A node that forgets the terms of compacted entries needs it.
+    if (termAt(state.log, lastIndex) === lastTerm || lastIndex <= state.commitIndex) {
+      // A snapshot has only committed entries. Without this line, the node learns so from the next heartbeat.
+      state.commitIndex = Math.max(state.commitIndex, lastIndex);
+      world.send(from, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
+      return;
     }
+    const chunks = [message.data];
+    const snapshot = { ...message.snapshot, chunks };
+    // Figure 13, rule 7: this log ends before the snapshot or conflicts with it, so none of its entries stays.
+    state.log = logAfter(snapshot, []);
+    state.snapshot = snapshot;
+    snapshots.onRestored(state, snapshot);
+    world.save({ snapshot, log: state.log });
     world.send(from, { kind: 'AppendEntriesReply', term, success: true, matchIndex: lastIndex });
   },
 

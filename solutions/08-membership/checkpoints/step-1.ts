@@ -10,6 +10,8 @@ import {
   termAt,
 } from '@weekend/raft';
 
+// After every handler, the framework sets `state.peers` from `members`, so stages 03 and 04 see only the voters.
+// `propose` appends a configuration to the log, and the framework also sends the log to the `logReceivers`.
 export const membership: Membership = {
   members(state) {
     // Ongaro's dissertation, §4.1: a node uses its latest configuration, even before the commit.

@@ -10,6 +10,8 @@ import {
   termAt,
 } from '@weekend/raft';
 
+// After every handler, the framework sets `state.peers` from `members`, so stages 03 and 04 see only the voters.
+// `propose` appends a configuration to the log, and the framework also sends the log to the `logReceivers`.
 export const membership: Membership = {
   members(state) {
     // Ongaro's dissertation, §4.1: a node uses its latest configuration, even before the commit.
@@ -21,7 +23,7 @@ export const membership: Membership = {
     const { version, voters, learners } = membersAt(state).members;
     // Without the version, a late copy of a request could bring back a node that was removed since.
     if (!canChange(state) || message.version !== version) return;
-    const isMember = [...voters, ...learners].includes(message.node);
+    const isMember = voters.includes(message.node) || learners.includes(message.node);
     // §4.2.1: a new node begins as a learner. As a voter with an empty log, it could hold up commits.
     if (message.change === 'add' && !isMember)
       propose({ version: version + 1, voters, learners: [...learners, message.node] });
@@ -40,9 +42,11 @@ export const membership: Membership = {
 };
 
 function canChange(state: State): boolean {
+  if (state.role.kind !== 'leader') return false;
+  // §4.1: after one change, an old and a new majority share a node. After two at once, they may not.
+  if (membersAt(state).index > state.commitIndex) return false;
   // Ongaro's correction of 2015: an earlier leader may have begun a change that this node never received.
   // After a commit in this term, a node with that unfinished change can no longer win an election.
   if (termAt(state.log, state.commitIndex) !== state.currentTerm) return false;
-  // §4.1: after one change, an old and a new majority share a node. After two at once, they may not.
-  return state.role.kind === 'leader' && membersAt(state).index <= state.commitIndex;
+  return true;
 }

@@ -70,11 +70,11 @@ export const rowsByCommand: Record<string, Row[]> = {
     [['snapshot-values-found', 'snapshot-transferred'], ['07', 'mutants/restart/reads-the-first-part'], 'the value of large/d'],
   ],
   'cluster scenario rolling-replacement': [
-    [['member-removed'], ['08', 'main-path', { "message.change === 'remove'": 'false' }], 'has committed the removal'],
+    [['member-removed'], ['08', 'membership', { "message.change === 'remove'": 'false' }], 'has committed the removal'],
     [['member-learner'], ['08', 'mutants/learners-first/adds-voters'], 'to join as a learner'],
     [['member-voter', 'all-replaced'], ['08', 'mutants/learners-first/never-promotes'], 'has not become a voter'],
     // The second edit keeps a late heartbeat from deposing the removed leader.
-    [['member-new-leader'], ['08', 'main-path', { '!members.voters.includes(state.me)': 'false', 'me)) return true;': 'me)) return members.voters.length === 3;' }], 'have not elected a new leader'],
+    [['member-new-leader'], ['08', 'membership', { '!members.voters.includes(state.me)': 'false', 'me)) return true;': 'me)) return members.voters.length === 3;' }], 'have not elected a new leader'],
   ],
   'cluster scenario vault': [
     [['vault-unsealed'], ['11', 'mutants/split-and-combine/degree-one-too-high'], 'Vault stays sealed'],

@@ -1,13 +1,13 @@
 /** Ignores a newer snapshot that has fewer parts than its own. After many deletes, the follower never catches up. */
 import type { Snapshots } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   onInstallSnapshot(state, from, message, world) {
     const { chunks = [], lastIndex = 0 } = state.snapshot ?? {};
     if (message.chunkCount >= chunks.length || message.snapshot.lastIndex <= lastIndex)
-      mainPath.onInstallSnapshot(state, from, message, world);
+      reference.onInstallSnapshot(state, from, message, world);
   },
 };

@@ -1,14 +1,14 @@
 /** Sends a snapshot of one part only once to each follower. If this message is lost, the follower stays behind. */
 import type { Snapshots, State } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   sendSnapshot(state: State & { sent?: Record<string, string> }, peer, world) {
     const transfer = `${state.currentTerm} ${state.snapshot?.lastIndex}`;
     if (state.snapshot?.chunks.length === 1 && state.sent?.[peer] === transfer) return;
     state.sent = { ...state.sent, [peer]: transfer };
-    mainPath.sendSnapshot(state, peer, world);
+    reference.sendSnapshot(state, peer, world);
   },
 };

@@ -1,12 +1,12 @@
 /** Forgets the waiting clients when it has written a snapshot, so they get no reply (§8). */
 import type { Snapshots } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   onWritten(state, snapshot, world) {
-    mainPath.onWritten(state, snapshot, world);
+    reference.onWritten(state, snapshot, world);
     state.kv.writes = [];
     state.kv.reads = [];
   },

@@ -2,15 +2,15 @@
 
 import { copyPlainData } from '@weekend/protocol';
 import { entriesAfter, type Snapshots, type State } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 type WithTail = State & { tail?: State['log'] };
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   take(state: WithTail) {
-    const request = mainPath.take(state);
+    const request = reference.take(state);
     if (request) state.tail = copyPlainData(entriesAfter(state.log, request.lastIndex));
     return request;
   },
@@ -18,6 +18,6 @@ export const snapshots: Snapshots = {
   onWritten(state: WithTail, snapshot, world) {
     for (const [i, entry] of (state.tail ?? []).entries()) state.log[snapshot.lastIndex + i] = entry;
     delete state.tail;
-    mainPath.onWritten(state, snapshot, world);
+    reference.onWritten(state, snapshot, world);
   },
 };

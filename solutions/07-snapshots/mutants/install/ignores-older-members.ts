@@ -1,13 +1,13 @@
 /** Ignores a snapshot with older members. A former leader with an uncommitted change never catches up. */
 import { membersAt, type Snapshots } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   onInstallSnapshot(state, from, message, world) {
     const { members, lastIndex } = message.snapshot;
     if (members.version >= membersAt(state).members.version || lastIndex <= state.log.length)
-      mainPath.onInstallSnapshot(state, from, message, world);
+      reference.onInstallSnapshot(state, from, message, world);
   },
 };

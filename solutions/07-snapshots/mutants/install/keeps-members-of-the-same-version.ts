@@ -1,14 +1,14 @@
 /** Keeps its own members if they have the version of those in the snapshot. They can be from a deleted entry (Figure 13). */
 import { membersAt, type Snapshots } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   onInstallSnapshot(state, from, message, world) {
     const { members } = membersAt(state);
     const isSame = members.version === message.snapshot.members.version;
     const snapshot = isSame ? { ...message.snapshot, members } : message.snapshot;
-    mainPath.onInstallSnapshot(state, from, { ...message, snapshot }, world);
+    reference.onInstallSnapshot(state, from, { ...message, snapshot }, world);
   },
 };

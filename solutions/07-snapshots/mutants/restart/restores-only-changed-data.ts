@@ -1,13 +1,13 @@
 /** Restores the data only if `changedAt` is higher, so a store that never sets this field loses its keys (§7). */
 import type { Snapshots } from '@weekend/raft';
-import { snapshots as mainPath } from '../../main-path.ts';
+import { snapshots as reference } from '../../snapshots.ts';
 
 export const snapshots: Snapshots = {
-  ...mainPath,
+  ...reference,
 
   onRestored(state, snapshot) {
     const { machine } = state.kv;
-    mainPath.onRestored(state, snapshot);
+    reference.onRestored(state, snapshot);
     if (state.kv.machine.changedAt <= machine.changedAt) state.kv.machine = machine;
   },
 };

@@ -1,12 +1,12 @@
 /** Proposes each promotion only once. If another leader overwrites the entry, this node never promotes the learner. */
 import type { Membership, State } from '@weekend/raft';
-import { membership as mainPath } from '../../main-path.ts';
+import { membership as reference } from '../../membership.ts';
 
 export const membership: Membership = {
-  ...mainPath,
+  ...reference,
 
   onLearnerProgress(state: State & { promoted?: string }, learner, matchIndex, world, propose) {
-    mainPath.onLearnerProgress(state, learner, matchIndex, world, (members) => {
+    reference.onLearnerProgress(state, learner, matchIndex, world, (members) => {
       if (state.promoted === `${learner} ${members.version}`) return null;
       state.promoted = `${learner} ${members.version}`;
       return propose(members);

@@ -1,9 +1,9 @@
 /** Leaves out the voters that need the snapshot, so a minority counts as a majority (dissertation §4.1). */
 import { type Membership, membersAt } from '@weekend/raft';
-import { membership as mainPath } from '../../main-path.ts';
+import { membership as reference } from '../../membership.ts';
 
 export const membership: Membership = {
-  ...mainPath,
+  ...reference,
 
   majorityIndex(state) {
     if (state.role.kind !== 'leader') return state.commitIndex;
