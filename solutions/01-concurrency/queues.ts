@@ -71,3 +71,31 @@ export async function move(from: Account, to: Account, amount: number): Promise<
   await from.write(balance - amount);
   await to.write((await to.read()) + amount);
 }
+
+/** A queue in a ring that doubles when it is full. If the ring has wrapped, it copies the second part to the wrong place. */
+export function createFaultyRing<T>(): { push(item: T): void; shift(): T | undefined } {
+  let slots = new Array<T | undefined>(16);
+  let first = 0;
+  let count = 0;
+  function grow(): void {
+    const larger = new Array<T | undefined>(2 * slots.length);
+    for (let at = first; at < slots.length; at += 1) larger[at - first] = slots[at];
+    for (let at = 0; at < first; at += 1) larger[first + at] = slots[at];
+    slots = larger;
+    first = 0;
+  }
+  return {
+    push(item) {
+      if (count === slots.length) grow();
+      slots[(first + count) % slots.length] = item;
+      count += 1;
+    },
+    shift() {
+      if (count === 0) return undefined;
+      const item = slots[first];
+      first = (first + 1) % slots.length;
+      count -= 1;
+      return item;
+    },
+  };
+}

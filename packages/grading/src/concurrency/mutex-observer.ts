@@ -40,10 +40,11 @@ export class MutexObserver {
     this.#lock = lock;
   }
 
-  /** Starts a coroutine for the first critical section. When a critical section ends, the coroutine for the next one starts. */
-  start([plan, ...rest]: readonly CriticalSection[]): void {
-    if (plan)
-      this.#coroutines.push(this.#schedule.scenario.start(plan.by, () => this.#use(plan, () => this.start(rest))));
+  /** Starts a coroutine for the first critical section. When a critical section ends, starts the next one, or else calls `onEnd`. */
+  start([plan, ...rest]: readonly CriticalSection[], onEnd?: () => void): void {
+    const next = (): void => this.start(rest, onEnd);
+    if (plan) this.#coroutines.push(this.#schedule.scenario.start(plan.by, () => this.#use(plan, next)));
+    else onEnd?.();
   }
 
   /** Checks that every caller has got the lock and has finished. */
