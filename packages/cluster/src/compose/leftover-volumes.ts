@@ -33,13 +33,10 @@ export function warnOfLeftovers(
   return volumes.length > 0 ? [t(message, { command: removalCommand(volumes) })] : [];
 }
 
-/** Returns the leftover volumes of the compose file in a folder. Returns none without such a file, or without Docker. */
-export async function findLeftoverVolumes(
-  folder: string,
-  findEngine: () => Promise<Docker | undefined>,
-): Promise<string[]> {
+/** Returns the leftover volumes of the compose file in a folder. Returns none without such a file, or if `find` finds no engine. */
+export async function findLeftoverVolumes(folder: string, find: () => Promise<Docker | undefined>): Promise<string[]> {
   const count = listGeneratedFiles(folder)[0]?.nodes;
-  const docker = count === undefined ? undefined : await findEngine();
+  const docker = count === undefined ? undefined : await find();
   if (count === undefined || !docker) return [];
   const [project] = projectNames(folder);
   return volumesBeyond(count, await findNodesWithVolume(docker, project), project);
