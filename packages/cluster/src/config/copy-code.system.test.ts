@@ -26,8 +26,8 @@ test.each([
   ["export * from '../shared.ts';", '../shared.ts'],
   ["const load = () => import('../shared.ts');", '../shared.ts'],
   ["import './link.ts';", './link.ts'],
-  ["import '/home/ada/shared.ts';", '/home/ada/shared.ts'],
-  ["import 'file:///home/ada/shared.ts';", 'file:///home/ada/shared.ts'],
+  ["import '/ada/shared.ts';", '/ada/shared.ts'],
+  ["import 'file:///ada/shared.ts';", 'file:///ada/shared.ts'],
 ])('refuses %s', (rules, specifier) => {
   const file = writeHandIn(rules);
   expect(() => copyIfForeign(election, file)).toThrow(`imports "${specifier}"`);
