@@ -233,7 +233,13 @@ export function formatCourse({ system, rules, deadline, students }: Facts): stri
     ...students.flatMap(({ name, extension }) => (extension ? `  ${name}: 2026-12-0${extension}` : [])),
     'overrides:',
     ...students.flatMap(({ name, overrides }) =>
-      overrides.map((each) => `  - { student: ${name}, ${formatOverride(each)} }`),
+      // A course refuses two values for the same work, so the teacher deletes the older line.
+      overrides
+        .filter(
+          (each) =>
+            each === overrides.findLast(({ target, givenFor }) => target === each.target && givenFor === each.givenFor),
+        )
+        .map((each) => `  - { student: ${name}, ${formatOverride(each)} }`),
     ),
   ].join('\n');
 }
