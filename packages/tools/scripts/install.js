@@ -1,4 +1,4 @@
-// Installs the packages if necessary, so that `npm test` and `npm run release` work in a new clone.
+// Installs the packages if necessary, so that a script such as `npm test` works in a new clone.
 import { setup } from '../../cli/bootstrap/setup.js';
 
 await setup();
