@@ -49,6 +49,11 @@ test('each function of Temporal.Now reads the clock of Date, in the given time z
   expect(output).toBe('true true true true');
 });
 
+test('console.log shows the content of a value of Temporal, and other objects as before', () => {
+  const code = 'console.log(Temporal.Instant.fromEpochMilliseconds(0), { term: 1 });';
+  expect(runRestricted(code)).toContain('1970-01-01T00:00:00Z { term: 1 }');
+});
+
 test('without Temporal, Date works, and a use of Temporal is explained', () => {
   const code = `try { Temporal.Now.instant(); } catch (error) { console.log(error.message); } console.log(Date.UTC(1970, 0, 2))`;
   expect(runRestricted(code, ['--no-harmony-temporal'])).toMatch(/Temporal\.Now.*does not have Temporal.*\n86400000$/s);

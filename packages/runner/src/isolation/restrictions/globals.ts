@@ -65,6 +65,10 @@ function substitute(name: string): unknown {
   });
 }
 
+/** Node.js prints a value of `Temporal` without its content. */
+const showTime = (value: unknown): unknown =>
+  Object.prototype.toString.call(value).startsWith('[object Temporal.') ? String(value) : value;
+
 function printing({ format, inspect, write }: Output): object {
   let printed = 0;
   function print(toText: () => string): void {
@@ -75,7 +79,7 @@ function printing({ format, inspect, write }: Output): object {
     write(text);
   }
   return createConsole(
-    (...args) => print(() => format(...args)),
+    (...args) => print(() => format(...args.map(showTime))),
     (value, depth) => print(() => inspect(value, depth)),
   );
 }
