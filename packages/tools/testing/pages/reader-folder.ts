@@ -34,8 +34,15 @@ export async function prepareFolder(
   if (text.includes(' ../marks/submissions'))
     for (const [student, file] of Object.entries(sampleClass))
       cpSync(join(root, 'solutions/03-election', file), join(folder, '../marks/submissions', student, 'election.ts'));
+  const data = readFileSync(join(root, 'solutions/03-election/checkpoints/step-6.ts'));
+  if (text.includes(' ../mia')) {
+    const files = { mia: data.toString().replace('lastLogIndex >=', 'lastLogIndex >'), 'mia-fixed': data };
+    for (const [name, content] of Object.entries(files)) {
+      mkdirSync(join(folder, '..', name), { recursive: true });
+      writeFileSync(join(folder, '..', name, 'election.ts'), content);
+    }
+  }
   if (text.includes(' ../marks/ada.zip')) {
-    const data = readFileSync(join(root, 'solutions/03-election/checkpoints/step-6.ts'));
     mkdirSync(join(folder, '../marks'), { recursive: true });
     writeFileSync(join(folder, '../marks/ada.zip'), writeZip([{ name: 'exercises/03-election/election.ts', data }]));
   }

@@ -31,9 +31,9 @@ export function findMissingLines(shown: string, real: string): string[] {
   return missing;
 }
 
-/** Matches the words with which a report, `class grade` or `cluster status` announces a failure, in both languages. */
+/** Matches the words with which a report, `class grade` or a cluster's command announces a failure, in both languages. */
 const failure =
-  /✘|Nothing commits|is stuck|does not pass yet|common mistakes: [1-9]|コミットが進みません|まだ合格していません|よくある間違い：[1-9]/;
+  /✘|Nothing commits|is stuck|do not agree on a leader|does not pass yet|common mistakes: [1-9]|コミットが進みません|認識が一致しません|まだ合格していません|よくある間違い：[1-9]/;
 
 /** Returns whether a command has printed a failure that the page shows too. Such a command may exit with 1. */
 export const isShownFailure = (shown: string, real: string): boolean => failure.test(shown) && failure.test(real);
