@@ -46,7 +46,7 @@ const independent = /weekend (\w+ scenario|grade|replay|doctor|watch|workbench)|
 const onceInAll = /\w+ scenario \w+|^npx vitest/;
 
 const patternsByTag = {
-  docker: /^docker |--runtime docker|cluster up --submission|generate-compose|class grade(?!.*--no-docker)/m,
+  docker: /^docker |--runtime docker|cluster up .*--submission|generate-compose|class grade(?!.*--no-docker)/m,
   compose: /^docker compose|generate-compose/m,
   serf: /(^|\| )serf |gossip scenario/m,
   consul: /(^|\| )consul /m,
