@@ -15,7 +15,7 @@ import {
 } from '@weekend/raft';
 
 // why: The framework writes what `take` returns, and calls `sendSnapshot` until a follower has the whole snapshot.
-// why: When a part arrives from the current leader, it first updates this node's term, role and election timer.
+// why: When a part arrives from the current leader, the framework first updates this node's term, role and election timer.
 export const snapshots: Snapshots = {
   // step 1
   /** §7. Entries were applied. Return what to write to a snapshot, or null if it is not time yet. */

@@ -10,7 +10,7 @@ import {
   type State,
 } from '@weekend/raft';
 
-// If a message has a newer term, the framework calls `onNewerTerm` first, so no other handler sees a newer term.
+// If a message has a newer term, the framework calls `onNewerTerm` first, so the handlers below see no newer term.
 // When a handler makes this node the leader, the framework starts its heartbeats.
 export const election: Election = {
   onNewerTerm(state, term, world) {

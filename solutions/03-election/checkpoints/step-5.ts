@@ -12,7 +12,7 @@ import {
   type State,
 } from '@weekend/raft';
 
-// If a message has a newer term, the framework calls `onNewerTerm` first, so no other handler sees a newer term.
+// If a message has a newer term, the framework calls `onNewerTerm` first, so the handlers below see no newer term.
 // When a handler makes this node the leader, the framework starts its heartbeats.
 export const election: Election = {
   onNewerTerm(state, term, world) {
@@ -85,7 +85,7 @@ function mayVote(state: State, from: string, message: RequestVote): boolean {
 function isUpToDate(message: RequestVote, state: State): boolean {
   // §5.4.1: a log that ends in an older term can be missing committed entries, even if it is longer.
   if (message.lastLogTerm < lastTerm(state.log)) return false;
-  // A log that ends in a newer term has all committed entries of this log, even if it is shorter.
+  // §5.4.1: a log that ends in a newer term is more up to date, even if it is shorter.
   // If voters refused such a log too, they could all refuse each other, and no candidate would win.
   if (message.lastLogTerm > lastTerm(state.log)) return true;
   // §5.4.1: if both logs end in the same term, the shorter log can be missing committed entries.

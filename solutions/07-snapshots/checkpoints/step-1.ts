@@ -12,7 +12,7 @@ import {
 } from '@weekend/raft';
 
 // The framework writes what `take` returns, and calls `sendSnapshot` until a follower has the whole snapshot.
-// When a part arrives from the current leader, it first updates this node's term, role and election timer.
+// When a part arrives from the current leader, the framework first updates this node's term, role and election timer.
 export const snapshots: Snapshots = {
   take(state) {
     // §7: the data contains exactly the applied entries. With a later index, the snapshot would lose writes.
