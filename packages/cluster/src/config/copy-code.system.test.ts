@@ -1,5 +1,5 @@
 /** Tests which imports a copy of other people's code can have. */
-import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { findStage } from '@weekend/workshop/stages';
@@ -44,4 +44,12 @@ test.each([
   const copy = copyIfForeign(election, writeHandIn(rules));
   expect(readdirSync(dirname(copy)).sort()).toEqual(['election.ts', 'origin.txt', 'rules.ts']);
   expect(copyIfForeign(election, copy)).toBe(copy);
+});
+
+test('a file keeps its name, so it can import the stage’s file, and a module can import it', () => {
+  const file = join(dirname(writeHandIn("import './loud.ts';")), 'loud.ts');
+  writeFileSync(file, "import './election.ts';");
+  const copy = copyIfForeign(election, file);
+  expect(readdirSync(dirname(copy)).sort()).toEqual(['election.ts', 'loud.ts', 'origin.txt', 'rules.ts']);
+  expect(readFileSync(copy, 'utf8')).toBe("import './election.ts';");
 });

@@ -1,6 +1,6 @@
 /** Copies other people's code for a cluster. Otherwise, a restarted node could run a later download that the user has not trusted. */
 import { existsSync } from 'node:fs';
-import { dirname, join, parse, posix } from 'node:path';
+import { basename, dirname, join, parse, posix } from 'node:path';
 import { t } from '@weekend/messages/t';
 import { CommandRefused } from '@weekend/system/errors';
 import { isInside } from '@weekend/system/paths';
@@ -31,9 +31,10 @@ export function copyForImage(lineup: Lineup): Lineup {
 function readForCopy(stage: StageCopy['stage'], origin: string): StageCopy {
   const { text, modules } = readSolution(origin);
   const folder = dirname(origin);
-  const main = `${stage.name}.ts`;
+  // A file with modules keeps its name, because one of them can import it, or have the stage's name.
+  const main = Object.keys(modules).length > 0 ? basename(origin) : `${stage.name}.ts`;
   // A link could lead to a file of the mentor.
-  const own = Object.entries(modules).filter(([path]) => path !== main && isInside(join(folder, path), folder));
+  const own = Object.entries(modules).filter(([path]) => isInside(join(folder, path), folder));
   const files = [{ path: main, text }, ...own.map(([path, text]) => ({ path, text }))];
 
   for (const { path, text } of files)
@@ -45,5 +46,5 @@ function readForCopy(stage: StageCopy['stage'], origin: string): StageCopy {
       if (isInFolder && (isCopied || !existsSync(join(folder, dirname(path), specifier)))) continue;
       throw new CommandRefused(t('cluster-import-not-copied', { file: displaySource(origin), specifier }));
     }
-  return { origin, stage, files };
+  return { origin, stage, main, files };
 }

@@ -16,8 +16,10 @@ const originName: string = 'origin.txt';
 export interface StageCopy {
   /** The path of the hand-in. */
   origin: string;
-  /** The copy's main file is `FOLDER/NAME.ts`. The file of `--protocol` belongs to no real stage. */
+  /** The file of `--protocol` belongs to no real stage. */
   stage: { name: string; folder: string };
+  /** The main file in the stage's folder. The default is `NAME.ts`. */
+  main?: string;
   files: readonly { path: string; text: string }[];
 }
 
@@ -30,11 +32,11 @@ export function saveCopies(copies: readonly StageCopy[]): string[] {
   ]);
   const hash = createHash('sha256').update(JSON.stringify(contents)).digest('hex').slice(0, 12);
 
-  return copies.map(({ origin, stage, files }) => {
+  return copies.map(({ origin, stage, files, main = `${stage.name}.ts` }) => {
     const folder = join(root, copiesFolder, hash, stage.folder);
     writeFileAtomic(join(folder, originName), sourceOf(origin));
     for (const { path, text } of files) writeFileAtomic(join(folder, path), text);
-    return join(folder, `${stage.name}.ts`);
+    return join(folder, main);
   });
 }
 
