@@ -59,10 +59,16 @@ export function framesOf(stage: Stage, { trace = [], calls = [], explanation }: 
         event,
         title,
         sentence: eventLines(event),
-        outcome: () => (step ? outcomeLines(step, changing) : []),
+        outcome: () => (step ? outcomeLines(step, changing, call && listObjects(call)) : []),
       };
     });
 }
+
+/** Returns each object among the values of a call, with its label. */
+const listObjects = ({ rows }: CallValues): string[] =>
+  rows
+    .flatMap(({ runs }) => runs.flatMap(({ inputs, results }) => [...inputs, ...results]))
+    .flatMap(({ isObject, label, text }) => (isObject ? `${label} = ${text}` : []));
 
 /** With `gap`, a long loop keeps its first and last passes, and this text replaces the others. */
 export function callLines(

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { changeLines } from './step-lines.ts';
+import { changeLines, outcomeLines } from './step-lines.ts';
 
 test('a short change has one line', () => {
   expect(changeLines([{ path: 'currentTerm', before: 4, after: 5 }], 1, '  ')).toEqual(['  currentTerm: 4 → 5']);
@@ -11,4 +11,10 @@ test('a long old value does not hide the new one', () => {
     expect.stringMatching(/^ {2}role: .*…$/),
     '    → {kind: "follower"}',
   ]);
+});
+
+test('the state leaves out an object that the call has shown, unless it has changed since', () => {
+  const step = { node: 'n1', state: { votes: ['n1'] }, changes: [], effects: [] } as never;
+  expect(outcomeLines(step, ['votes'], ['state.votes = ["n1"]'])).toEqual([]);
+  expect(outcomeLines(step, ['votes'], ['state.votes = []'])).toEqual(['  n1 also has: votes = ["n1"]']);
 });
