@@ -1,9 +1,9 @@
-import { builtInStages } from '@weekend/grading/stages';
+import { guidedStages } from '@weekend/grading/stages';
 import { expect, test } from 'vitest';
 import { isRaftStage } from '../game/stages.ts';
 import { describePrevented, describeRule, purposeOf } from './purpose.ts';
 
-test.for(builtInStages.filter(({ name }) => !isRaftStage(name)))(
+test.for(guidedStages.filter(({ name }) => !isRaftStage(name)))(
   'each rule of $name says what it prevents',
   { tags: ['house-rules'] },
   (stage) => {

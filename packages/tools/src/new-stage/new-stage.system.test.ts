@@ -9,14 +9,14 @@ import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
 import { createGitRepository } from '../../testing/git-repository.ts';
 
-const solution = 'solutions/99-unused-name/unused-name.ts';
+const solution = 'solutions/98-unused-name/unused-name.ts';
 
 test('a new stage works without an edit', () => {
   const cwd = join(temporaryFolder(), 'repository');
   createGitRepository(cwd);
   const env = { ...process.env, CI: 'true', WEEKEND_LANG: 'en', INIT_CWD: undefined };
   const run = (program: string, ...args: string[]) => spawnSync(program, args, { cwd, env, encoding: 'utf8' });
-  const newStage = () => run('npm', 'run', 'new-stage', '--', '99-unused-name');
+  const newStage = () => run('npm', 'run', 'new-stage', '--', '98-unused-name');
   const weekend = (...args: string[]) => run(process.execPath, 'packages/cli/bin/weekend.js', ...args).stdout;
 
   expect(newStage()).toMatchObject({ status: 0, stdout: expect.stringContaining(solution) });
@@ -27,25 +27,25 @@ test('a new stage works without an edit', () => {
   expect(newStage()).toMatchObject({ status: 2, stderr: expect.stringContaining('already exists') });
   expect(run('git', 'status', '--short').stdout).toBe(before);
 
-  rmSync(join(cwd, 'exercises/99-unused-name/unused-name.ts'));
+  rmSync(join(cwd, 'exercises/98-unused-name/unused-name.ts'));
   expect(newStage()).toMatchObject({ status: 2, stderr: expect.stringContaining('"npm run stubs -- unused-name"') });
   run('npm', 'run', 'stubs', '--', 'unused-name');
 
   const unwritten = { failure: { kind: 'not-written' } };
-  expect(JSON.parse(weekend('grade', '99', '--json'))).toMatchObject({ milestones: [unwritten, unwritten] });
+  expect(JSON.parse(weekend('grade', '98', '--json'))).toMatchObject({ milestones: [unwritten, unwritten] });
 
-  const mutant = 'solutions/99-unused-name/mutants/retries/only-once.ts';
-  expect(weekend('grade', '99', '--submission', mutant, '--lang', 'ja')).toMatch(
+  const mutant = 'solutions/98-unused-name/mutants/retries/only-once.ts';
+  expect(weekend('grade', '98', '--submission', mutant, '--lang', 'ja')).toMatch(
     /100 点中 50 点.*still waits for n\d.*`Ping`/s,
   );
-  expect(weekend('why', '99', '--submission', mutant)).toContain('The network can lose any message');
+  expect(weekend('why', '98', '--submission', mutant)).toContain('The network can lose any message');
 
-  cpSync(join(cwd, solution), join(cwd, 'exercises/99-unused-name/unused-name.ts'));
-  expect(weekend('grade', '99')).toMatch(/100 of 100 points.*Next: 01/s);
-  expect(weekend('status')).toMatch(/99 · Unused name.*100 of 100 points/);
+  cpSync(join(cwd, solution), join(cwd, 'exercises/98-unused-name/unused-name.ts'));
+  expect(weekend('grade', '98')).toMatch(/100 of 100 points.*Next: 01/s);
+  expect(weekend('status')).toMatch(/98 · Unused name.*100 of 100 points/);
 
   cpSync(join(cwd, solution), join(cwd, 'submissions/anna/unused-name.ts'));
-  expect(weekend('class', 'grade', 'submissions', '--stage', '99', '--no-docker')).toMatch(/anna +100\b/);
+  expect(weekend('class', 'grade', 'submissions', '--stage', '98', '--no-docker')).toMatch(/anna +100\b/);
 
   // From here on, the solution must also pass the three tests of the manual.
   const example = findCodeBlocks(readFileSync(join(cwd, 'docs/ADDING-A-STAGE.md'), 'utf8')).find(({ code }) =>
@@ -55,7 +55,7 @@ test('a new stage works without an edit', () => {
     join(cwd, 'packages/grading/src/unused-name/suite.ts'),
     `${example?.code}tests.replies = (...args) => afterCrash(...args) ?? withFaults(...args) ?? inEveryOrder(...args);`,
   );
-  const ownTests = run(process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '99-unused-name');
+  const ownTests = run(process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '98-unused-name');
   expect(ownTests).toMatchObject({ status: 0, stdout: expect.stringContaining('6 passed') });
 });
 

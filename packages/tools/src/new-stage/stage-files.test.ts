@@ -4,17 +4,19 @@ import { parseStageName } from './stage-name.ts';
 
 const create = (text: string) => createStageFiles(parseStageName(text));
 
-const invalid = ['clock', '99', '9-a', '00-a', '100-a', '99-Clock', '99-2pc', '99-a--b', '99-a-', '99-a b', '99-../a'];
+const invalid = ['clock', '98', '9-a', '00-a', '100-a', '98-Clock', '98-2pc', '98-a--b', '98-a-', '98-a b', '98-../a'];
 
-test.for([...invalid, '99-時計', '--force', `99-${'a'.repeat(41)}`])('%s is not a valid name', (text) => {
+test.for([...invalid, '98-時計', '--force', `98-${'a'.repeat(41)}`])('%s is not a valid name', (text) => {
   expect(() => create(text)).toThrow(/is not a valid name.*npm run new-stage -- \d\d-/s);
 });
 
 test.each([
   ['03-election', /03-election already exists. Choose another name/],
-  ['99-election', /03-election already exists. Choose another name/],
+  ['98-election', /03-election already exists. Choose another name/],
   ['03-unused-name', /03-election already exists. Choose another number, such as \d\d\./],
-  ['99-raft', /packages\/grading\/src\/raft already exists/],
+  ['99-unused-name', /99-own-raft already exists. Choose another number, such as \d\d\./],
+  ['98-own-raft', /99-own-raft already exists. Choose another name/],
+  ['98-raft', /packages\/grading\/src\/raft already exists/],
 ])('%s is in use', (text, message) => {
   expect(() => create(text)).toThrow(message);
 });
@@ -22,12 +24,12 @@ test.each([
 test.for(['class', 'await', 'test', 'stages', 'en', 'sim', 'reference', 'constructor', 'main-path'])(
   'the code cannot use the name %s',
   (name) => {
-    expect(() => create(`99-${name}`)).toThrow('already has a meaning');
+    expect(() => create(`98-${name}`)).toThrow('already has a meaning');
   },
 );
 
 test('the files have no placeholder, and only the list of stages is outside the stage’s folders', () => {
-  const files = create('99-unused-name');
+  const files = create('98-unused-name');
   for (const { path, text } of files.slice(0, -1)) expect(text, path).not.toMatch(/\bNN\b|my.?stage|stage-template/i);
   expect(files.map(({ path }) => path).filter((path) => !path.includes('unused-name/'))).toEqual([
     'packages/grading/src/stages.ts',

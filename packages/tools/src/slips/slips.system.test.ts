@@ -1,5 +1,5 @@
 /** Tests a seeded sample of slips. `npm run slips` tests all of them. */
-import { builtInStages, mainPathStages } from '@weekend/workshop/stages';
+import { guidedStages, mainPathStages } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
 import { listSlips } from './list-slips.ts';
 import { checkTargets, findMisses, measureSlips, type SlipResult } from './measure-slips.ts';
@@ -22,7 +22,7 @@ test('a slip is reported in its step, with its line and its harm', {
   expect(unmet, results.flatMap(findMisses).join('\n')).toEqual([]);
 });
 
-const later = builtInStages.filter((stage) => !mainPathStages.includes(stage));
+const later = guidedStages.filter((stage) => !mainPathStages.includes(stage));
 
 test('a slip in each later stage is reported in its step, with its line', {
   timeout: 600_000,

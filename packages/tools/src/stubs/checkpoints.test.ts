@@ -1,7 +1,7 @@
 /** Tests that a reason appears only together with its code, so that no file reveals the rule of a later step. */
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { builtInStages, checkpointFiles } from '@weekend/workshop/stages';
+import { checkpointFiles, guidedStages } from '@weekend/workshop/stages';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
 import { describe, expect, test } from 'vitest';
 import { deriveCheckpoints } from './checkpoints.ts';
@@ -17,7 +17,7 @@ function listComments(text: string): string[] {
   );
 }
 
-describe.each(builtInStages)('$name', (stage) => {
+describe.each(guidedStages)('$name', (stage) => {
   const reasons = listComments(readFileSync(modelFile(stage), 'utf8'))
     .filter((comment) => comment.startsWith('// why: '))
     .map((comment) => comment.replace('why: ', ''));
@@ -40,7 +40,7 @@ describe.each(builtInStages)('$name', (stage) => {
 });
 
 test('a header names a file with further steps only if that file exists', () => {
-  const named = builtInStages.flatMap(checkpointFiles).flatMap((file) => {
+  const named = guidedStages.flatMap(checkpointFiles).flatMap((file) => {
     const path = /are solved in (\S+?\.ts)/.exec(readFileSync(file, 'utf8'))?.[1];
     return path ? join(dirname(file), path) : [];
   });

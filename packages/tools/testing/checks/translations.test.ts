@@ -1,12 +1,13 @@
 /** Tests that our catalogues are complete in Japanese. The compiler allows a missing text, so that a teacher needs no Japanese. */
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { builtInStages } from '@weekend/grading/stages';
+import { builtInStages, guidedStages } from '@weekend/grading/stages';
 import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 
 const catalogues = [
-  ...builtInStages.flatMap(({ name }) => [`grading/src/${name}/texts/*.ts`, `lessons/src/stages/${name}/*.ts`]),
+  ...builtInStages.map(({ name }) => `grading/src/${name}/texts/*.ts`),
+  ...guidedStages.map(({ name }) => `lessons/src/stages/${name}/*.ts`),
   'grading/src/texts/contract.*.ts',
   'grading/src/texts/steps.*.ts',
   'messages/src/*.ts',

@@ -5,7 +5,7 @@ import { slug } from '@weekend/book/slug';
 import { root } from '@weekend/system/paths';
 import { withoutComments } from '@weekend/workshop/code/tokens';
 import { isGoingFurther } from '@weekend/workshop/main-path';
-import { builtInStages, mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
+import { builtInStages, guidedStages, mainPathStages, type Stage, stages } from '@weekend/workshop/stages';
 import { type Step, withoutTerminal } from '@weekend/workshop/steps';
 import { readTask, taskFile } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
@@ -54,11 +54,11 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
       return names.filter((name) => !known.has(name)).map((name): [string, string] => [handler, name]);
     });
 
-  test.for(builtInStages)('the main path of $name explains the names of each function by its last step', (stage) => {
+  test.for(guidedStages)('the main path of $name explains the names of each function by its last step', (stage) => {
     expect(unexplainedNames(stage, mainSteps(stage), solveMainPath(stage))).toEqual([]);
   });
 
-  test.for(builtInStages.filter(hasFurtherSteps))('the further steps of $name explain their names too', (stage) => {
+  test.for(guidedStages.filter(hasFurtherSteps))('the further steps of $name explain their names too', (stage) => {
     const missing = unexplainedNames(stage, readTask(stage, language).steps, solveAllSteps(stage));
     const isNeeded = ([handler, name]: [string, string]): boolean =>
       !(referenceOnly[handler] ?? referenceOnly[stage.name])?.includes(name);
@@ -76,7 +76,7 @@ describe.for(['en', 'ja'] as const)('in the language %s', (language) => {
     expect(mainSteps(stage).flatMap(({ milestones }) => milestones)).toEqual(order);
   });
 
-  test.for(builtInStages)('each step of $name has its number, and a section of the book', (stage) => {
+  test.for(guidedStages)('each step of $name has its number, and a section of the book', (stage) => {
     for (const { heading, number, book } of readTask(stage, language).steps) {
       expect(heading).toMatch(new RegExp(`^\\S+ ${number}[:：]`));
       const [file = '', anchor] = book?.href.split('#') ?? [];

@@ -211,7 +211,7 @@ test.for([
 });
 
 test('a stage without a row and without `mainPath` is done with its points, and has no ending', () => {
-  const added = { number: '99', milestones: [{ id: 'only', points: 100 }] };
+  const added = { number: '98', milestones: [{ id: 'only', points: 100 }] };
   const nextWith = (state: 'passed' | 'failed') =>
     findNextStep<StageOutline>([...after(), { stage: added, editedAt: 1, milestones: [{ id: 'only', state }] }]);
   expect(nextWith('failed')).toMatchObject({ kind: 'milestone', stage: added });
@@ -279,4 +279,21 @@ test.for([
 ])('after the cluster, with $done done, $skipped skipped and $recent edited, $next follows', (student) => {
   const all = change(after(...student.done), student.skipped, { caughtUp: true });
   expect(nextAfter(all, student.recent.map(stage), ['05'])).toMatchObject({ stage: stage(student.next) });
+});
+
+test('stage 99 is the next step only if the student has started or opened it, or the course lists it', () => {
+  const others = stages.map(({ number }) => number).filter((number) => number !== '99');
+  const finished = after(...others).map((each) => ({
+    ...each,
+    milestones:
+      each.stage.number === '99' ? [] : each.stage.milestones.map(({ id }) => ({ id, state: 'passed' }) as const),
+    closedEndings: [...others, 'vault'],
+    editedAt: each.stage.number === '12' ? 2 : undefined,
+  }));
+  const with99 = (facts: object) => finished.map((each) => (each.stage.number === '99' ? { ...each, ...facts } : each));
+  const offer = { kind: 'milestone', stage: stage('99') };
+  expect(findNextStep(finished)).toEqual({ kind: 'done' });
+  expect(findNextStep(finished, '99')).toMatchObject(offer);
+  expect(findNextStep(with99({ editedAt: 1 }))).toMatchObject(offer);
+  expect(findNextStep(with99({ section: 'Required' }))).toMatchObject(offer);
 });
