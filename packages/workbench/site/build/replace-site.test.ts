@@ -1,5 +1,5 @@
 /** Tests which files a second site deletes. */
-import { existsSync, globSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { expect, test } from 'vitest';
@@ -18,7 +18,10 @@ const workerOf = (paths: readonly string[]): string =>
 const write = (folder: string, paths: readonly string[]): void =>
   replaceSite(folder, workerOf(paths), new Map(paths.map((path) => [path, ''])));
 
-const listAssets = (folder: string): string[] => globSync('assets/*', { cwd: folder }).sort();
+const listAssets = (folder: string, path = 'assets'): string[] =>
+  readdirSync(join(folder, path))
+    .map((name) => `${path}/${name}`)
+    .sort();
 
 test('deletes the earlier site with its data folder, and keeps the teacher’s files and folders', () => {
   const folder = temporaryFolder();
@@ -34,7 +37,7 @@ test('keeps a teacher’s file in the earlier data folder, also in later runs', 
   write(folder, pathsOf('old'));
   writeFileSync(join(folder, 'assets/data-old/notes.txt'), '');
   for (const version of ['new', 'newer']) write(folder, pathsOf(version));
-  expect(globSync('assets/data-old/*', { cwd: folder })).toEqual(['assets/data-old/notes.txt']);
+  expect(listAssets(folder, 'assets/data-old')).toEqual(['assets/data-old/notes.txt']);
 });
 
 test('deletes the files of a run that has failed halfway', () => {
