@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Installs the programs that the long tests need: `programs.sh FOLDER [--release]`. The programs that are too old in Debian 12 go
-# into FOLDER/conda and FOLDER/docker, so they replace no program of the system.
+# into FOLDER/conda and FOLDER/docker, so they replace no program of the system. With --release, conda-forge's Node.js goes into
+# FOLDER/node.
 set -euo pipefail
 folder=$1
 
@@ -10,6 +11,7 @@ conda=(consul:consul vault:vault tofu:opentofu)
 if [ "${2:-}" = --release ]; then
   debian+=(chromedriver:chromium-driver firefox:firefox-esr WebKitWebDriver:webkit2gtk-driver Xvfb:xvfb)
   conda+=(geckodriver:geckodriver)
+  micromamba create -q -y -p "$folder/node" -c conda-forge nodejs=26
 fi
 
 # Sets `missing` to the packages of those pairs whose command is not on the PATH. Fails if there is none.

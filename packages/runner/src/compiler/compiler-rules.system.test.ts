@@ -12,8 +12,13 @@ async function warningsOf(code: string): Promise<string[]> {
 
 test('the newest functions that Node.js runs compile', async () => {
   const code = `Array.fromAsync([1]); new Map().getOrInsert('a', 1); Uint8Array.of(1).toHex(); Error.isError(1);
-    new Date().toTemporalInstant().since(Temporal.Now.instant()); new DisposableStack().dispose();
-    new Intl.Locale('ja').getWeekInfo(); Atomics.pause();`;
+    new DisposableStack().dispose(); new Intl.Locale('ja').getWeekInfo(); Atomics.pause();`;
+  expect(() => runInNewContext(code)).not.toThrow();
+  expect(await warningsOf(code)).toEqual([]);
+});
+
+test('Temporal compiles', { tags: ['temporal'] }, async () => {
+  const code = 'new Date().toTemporalInstant().since(Temporal.Now.instant());';
   expect(() => runInNewContext(code)).not.toThrow();
   expect(await warningsOf(code)).toEqual([]);
 });

@@ -235,24 +235,37 @@ test('a stage may not import a CommonJS file, because it would run without restr
   expect(existsSync(join(dirname(file), 'escaped'))).toBe(false);
 });
 
+function gradeWithStatement(statement: string): ReturnType<typeof gradeOf> {
+  const line = 'state.currentTerm = term;';
+  return gradeOf(replaceInReference(line, `${line} ${statement}`));
+}
+
+async function expectStoredTimeToFail(time: string): Promise<void> {
+  const grade = await gradeWithStatement(`Object.assign(state, { seenAt: ${time} });`);
+  expect(failuresOf(grade)[0]?.message).toContain('differed in `state.seenAt`');
+}
+
 test.each([
   'Math.floor(Date.now() / 1000)',
   'new Date().getSeconds()',
   'Date()',
   'new Date().toISOString().slice(0, 16)',
   'new Date().toDateString()',
-  'Temporal.Now.plainDateISO().toString()',
-  'Temporal.Now.plainTimeISO().second',
-])('a handler that stores %s fails, even if both of its runs take place in one second', async (time) => {
-  const line = 'state.currentTerm = term;';
-  const grade = await gradeOf(replaceInReference(line, `${line} Object.assign(state, { seenAt: ${time} });`));
-  expect(failuresOf(grade)[0]?.message).toContain('differed in `state.seenAt`');
-});
+])('a handler that stores %s fails, even if both of its runs take place in one second', expectStoredTimeToFail);
+
+test.each(['Temporal.Now.plainDateISO().toString()', 'Temporal.Now.plainTimeISO().second'])(
+  'a handler that stores %s fails too',
+  { tags: ['temporal'] },
+  expectStoredTimeToFail,
+);
 
 test('a handler may print the time and use a fixed date', async () => {
-  const line = 'state.currentTerm = term;';
-  const print =
-    'console.log(Temporal.Now.instant().toString(), new Date() instanceof Date, new Date(Date.UTC(2000, 0)).toISOString());';
-  const { passed, printed } = await gradeOf(replaceInReference(line, `${line} ${print}`));
+  const print = 'console.log(Date.now(), new Date() instanceof Date, new Date(Date.UTC(2000, 0)).toISOString());';
+  const { passed, printed } = await gradeWithStatement(print);
   expect([passed, printed]).toEqual([true, expect.stringContaining('true 2000-01-01T00:00:00.000Z')]);
+});
+
+test('a handler may print the time of Temporal', { tags: ['temporal'] }, async () => {
+  const { passed, printed } = await gradeWithStatement('console.log(Temporal.Now.instant().toString());');
+  expect([passed, printed]).toEqual([true, expect.stringMatching(/\d\dT\d\d:/)]);
 });

@@ -30,7 +30,7 @@ test('an object can still override inherited fields', () => {
   expect(runRestricted(code)).toBe('a 1');
 });
 
-test('each function of Temporal.Now reads the clock of Date, in the given time zone', () => {
+test('each function of Temporal.Now reads the clock of Date, in the given time zone', { tags: ['temporal'] }, () => {
   const output = runRestricted(`
     const { advanceDate } = await import(${JSON.stringify(new URL('./jumping-date.ts', import.meta.url).href)});
     const { Now, Instant } = Temporal;
@@ -49,7 +49,9 @@ test('each function of Temporal.Now reads the clock of Date, in the given time z
   expect(output).toBe('true true true true');
 });
 
-test('console.log shows the content of a value of Temporal, and other objects as before', () => {
+test('console.log shows the content of a value of Temporal, and other objects as before', {
+  tags: ['temporal'],
+}, () => {
   const code = 'console.log(Temporal.Instant.fromEpochMilliseconds(0), { term: 1 });';
   expect(runRestricted(code)).toContain('1970-01-01T00:00:00Z { term: 1 }');
 });
