@@ -2,6 +2,7 @@
 import { spawn } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
+import { nodeEnvironment } from '@weekend/runner/isolation/environment';
 import { root } from '@weekend/system/paths';
 import { defaultIsolatedLimits } from '../isolated-limits.ts';
 import { type DockerContext, submissionFolder as inside, startContainer } from '../sandbox/container.ts';
@@ -42,7 +43,7 @@ export const cardsInProcesses: CardSandbox = (job, signal) => {
   ];
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'ignore', 'pipe'],
-    env: {},
+    env: nodeEnvironment(),
     signal,
     killSignal: 'SIGKILL',
   });
