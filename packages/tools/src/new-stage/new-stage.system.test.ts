@@ -83,6 +83,7 @@ test('the commands name a teacher’s mistakes, and keep an earlier release', ()
   expect(npm('stubs', '10').stderr).toContain(`has no "// step N" above it in ${reference}`);
 
   edit('packages/grading/src/coordinates/stage.ts', 'points: {', 'points: { added: 0,');
-  for (const result of [npm('stubs'), npm('start', 'grade', '10')])
+  const scripts = ['stubs', 'book', 'manual', 'mutants', 'slips', 'release', 'new-stage'];
+  for (const result of [...scripts.map((script) => npm(script)), npm('start', 'grade', '10')])
     expect(result).toMatchObject({ status: 2, stderr: expect.stringMatching(/^Cannot .* added has no text.*\n$/) });
 });

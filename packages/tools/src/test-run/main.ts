@@ -1,4 +1,5 @@
 /** Runs `npm test`: all steps, even after a failure. The last line contains the totals. */
+import '../../../cli/bootstrap/print-user-errors.js';
 import { Command, Option } from 'commander';
 import { findChange, isSelected } from './affected.ts';
 import { failUntestedNames, findFailedNames, formatRepeatCommand, namesOfStep, narrowStep } from './repeat.ts';
