@@ -1,8 +1,9 @@
 /** Tests the questions and checks that keep a command from deleting keys. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
+import { referenceText } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
 
@@ -86,6 +87,18 @@ test('`up` with other options offers to replace a stopped cluster, but only in a
   expect(await get()).toBe('kept');
   await cluster('stop');
   expect(answer('y\n', ...sealed)).toMatchObject({ status: 0, stdout: expect.stringContaining('Unseal Key 1') });
+});
+
+test('`up` says that a trusted file has changed before it offers to replace the cluster', options, async () => {
+  const { answer, basePort, cluster } = await startCluster();
+  const file = join(temporaryFolder(), 'election.ts');
+  writeFileSync(file, referenceText);
+  const up = ['up', '1', '--trust', `--lineup=reference,election=${file}`, `--base-port=${basePort}`];
+  await cluster('down');
+  await cluster(...up);
+  await cluster('stop');
+  appendFileSync(file, "console.log('newer text');");
+  expect(answer('n\n', ...up).stderr).toMatch(/election.ts has changed.*\[y\/N]/s);
 });
 
 test('`npm start` gives a copied folder its own Compose project without a question', options, async () => {

@@ -51,8 +51,39 @@ async function startWithFolder() {
     writeFileSync(join(ada, 'rules.ts'), `console.log('${version} rules');`);
   writeRules('first');
   const readLog = async (): Promise<string> => (await workspace.cluster('logs', 'n1')).stdout;
-  return { ...workspace, ada, election, writeRules, readLog, up: ['up', '1', `--base-port=${workspace.basePort}`] };
+  async function say(...args: string[]): Promise<string> {
+    const { stdout, stderr } = await workspace.cluster(...args);
+    return (stdout + stderr).replaceAll(/\s+/g, ' ');
+  }
+  return {
+    ...workspace,
+    ada,
+    election,
+    writeRules,
+    readLog,
+    say,
+    up: ['up', '1', `--base-port=${workspace.basePort}`],
+  };
 }
+
+const changed = /election.ts has changed, but the nodes run an earlier copy.*cluster down/;
+
+test('a replaced archive counts as other files, and `status` claims no change for an archive or a deleted file', async () => {
+  const { ada, cluster, election, say, up } = await startWithFolder();
+  const download = join(ada, 'submission.zip');
+  const again = [...up, '--trust', `--lineup=reference,election=${download}`];
+  cpSync(zip('Ada'), download);
+  await cluster(...again);
+  expect(await say('status')).not.toContain('has changed');
+  await cluster('stop');
+  cpSync(zip('Ben'), download);
+  expect(await say(...again)).toContain('other options or files');
+
+  await cluster('down', '--yes');
+  await cluster(...up, '--trust', `--lineup=reference,election=${election}`);
+  rmSync(election);
+  expect(await say('status')).not.toContain('has changed');
+});
 
 test('with --trust, the nodes keep running the submission’s first files, and newer ones need --trust again', async () => {
   const { ada, cluster, readLog, up, writeRules } = await startWithFolder();
@@ -67,7 +98,7 @@ test('with --trust, the nodes keep running the submission’s first files, and n
   await cluster('stop');
   const refusal = (text: string) => ({ code: 2, stderr: expect.stringContaining(text) });
   expect(await cluster(...up, '--submission', ada)).toMatchObject(refusal('add --trust'));
-  expect(await cluster(...up, '--trust', '--submission', ada)).toMatchObject(refusal('other options'));
+  expect(await cluster(...up, '--trust', '--submission', ada)).toMatchObject(refusal('an earlier copy'));
   await cluster('down', '--yes');
   await cluster(...up, '--trust', '--submission', ada);
   expect(await readLog()).toContain('newer rules');
@@ -76,7 +107,7 @@ test('with --trust, the nodes keep running the submission’s first files, and n
 test.for(['--lineup=reference,election=', '--protocol='])(
   'with --trust, a restart runs the copy of %sFILE',
   async (flag) => {
-    const { cluster, election, readLog, up, writeRules } = await startWithFolder();
+    const { cluster, election, readLog, say, up, writeRules } = await startWithFolder();
     const protocol = "import './rules.ts';\nexport const idle = { start: () => ({}), onMessage() {}, onTimer() {} };";
     if (flag === '--protocol=') writeFileSync(election, protocol);
     const again = [...up, flag + election];
@@ -87,9 +118,14 @@ test.for(['--lineup=reference,election=', '--protocol='])(
     });
     await cluster('stop');
     expect(await cluster(...again)).toMatchObject({ code: 0 });
+    expect(await say('status')).not.toContain('has changed');
 
     writeRules('newer');
+    expect(await say('status')).toMatch(changed);
+    expect(await say(...again, '--trust')).toMatch(changed);
     await cluster('stop');
+    expect(await say(...again, '--trust')).toMatch(changed);
+    expect(await say(...again, '--trust', '--base-port=2000')).toContain('it has other options');
     expect(await cluster(...again)).toMatchObject({ code: 2, stderr: expect.stringContaining('--trust') });
     expect(await cluster('start', 'n1')).toMatchObject({ code: 0 });
     expect((await readLog()).match(/\w+ rules/g)).toEqual(Array(3).fill('first rules'));
@@ -109,10 +145,11 @@ test('with --trust, a sealed cluster gets a copy of stage 11', async () => {
 });
 
 test('a restart runs the edits of a file in exercises', async () => {
-  const { ada, cluster, folder, readLog, up } = await startWithFolder();
+  const { ada, cluster, folder, readLog, say, up } = await startWithFolder();
   cpSync(ada, join(folder, 'exercises/own'), { recursive: true });
   await cluster(...up, '--lineup=reference,election=exercises/own/election.ts');
   writeFileSync(join(folder, 'exercises/own/rules.ts'), "console.log('newer rules');");
+  expect(await say('status')).toMatch(/To use your changes, run "[^"]*cluster stop"/);
   await cluster('stop');
   expect(await cluster('up')).toMatchObject({ code: 0 });
   expect(await readLog()).toContain('newer rules');
