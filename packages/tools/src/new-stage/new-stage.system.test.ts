@@ -21,7 +21,7 @@ test('a new stage works without an edit', () => {
 
   expect(newStage()).toMatchObject({ status: 0, stdout: expect.stringContaining(solution) });
   expect(run('git', 'diff', '--name-only').stdout).toBe('packages/grading/src/stages.ts\npnpm-lock.yaml\n');
-  expect(readFileSync(join(cwd, 'exercises/99-unused-name/.npmrc'), 'utf8')).toMatch(/^yes=false$/m);
+  expect(readFileSync(join(cwd, 'exercises/98-unused-name/.npmrc'), 'utf8')).toMatch(/^yes=false$/m);
 
   run('git', 'add', '.');
   const before = run('git', 'status', '--short').stdout;
