@@ -69,3 +69,21 @@ test.for(['en', 'ja'] as const)(
     expect(await page.locator('.seat').first().getAttribute('data-role')).toBe('oldLeader');
   },
 );
+
+test.for(['en', 'ja'] as const)(
+  'the join command stays on the screen (%s)',
+  { tags: ['browser'] },
+  async (language) => {
+    const { page, show } = await openPages(language);
+    const waiting = { table: 1, seats: [], waiting: ['Ada'], missing: 2 };
+    const started = { table: 1, seats: [seatOf('Ada', 'leader', 2, 1)], leader: 'Ada', waiting: [], missing: 0 };
+    const twelve = Array.from({ length: 12 }, (_, i) => ({ ...started, table: i + 1 }));
+    for (const tables of [[], [waiting], [started], twelve]) {
+      await show('/tables', tables);
+      await expect.poll(() => page.locator('.table').count(), { timeout: 60_000 }).toBe(tables.length);
+      await page.getByText(language === 'en' ? 'form one cluster' : '1 つのクラスター').waitFor();
+      const box = await page.getByText('npx weekend cluster join').boundingBox();
+      expect(Number(box?.y) + Number(box?.height)).toBeLessThan(720);
+    }
+  },
+);
