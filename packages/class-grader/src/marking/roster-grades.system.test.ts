@@ -51,15 +51,41 @@ test('an uploaded grade stays after a resubmission, and is listed first, with it
 });
 
 test.for([
-  ['_LATE', '8', true],
-  ['_LATE', '12', false],
-  ['', '8', false],
-] as const)('for Canvas’s ada%s with the grade %s, a deduction may be the cause: %s', async ([late, cell, isNamed]) => {
+  ['_LATE', '0'],
+  ['_LATE', '8'],
+  ['_LATE', '12'],
+  ['', '8'],
+])('for Canvas’s ada%s with the grade %s, both values are listed without a guess', async ([late, cell]) => {
   const { run, write } = createSmallClass(['3']);
   write(`class/ada${late}_7_1_election.ts`, solution(1));
   const roster = write('roster.csv', `Student,ID,Section,Raft Weekend (1)\nPoints Possible,,,100\nAda,7,A,${cell}`);
   const { grades, report } = await run({ roster });
-  expect([grades, report.warnings?.map((line) => line.includes('deduction'))]).toEqual([[], [isNamed]]);
+  const line = `keeps ${cell} from the roster. The calculated grade is 10. To use it`;
+  expect([grades, report.warnings]).toEqual([[], [expect.stringContaining(line)]]);
+});
+
+test('Blackboard’s state of a new attempt does not hide the earlier grade', async () => {
+  const { run, write } = createSmallClass(['3']);
+  const cells = [
+    'Needs Grading(5.00)',
+    'In Progress(6,50)',
+    'Needs Marking (7)',
+    'Needs Grading(10.00)',
+    'Needs Grading(EX)',
+    'EX',
+    'Needs Grading',
+  ];
+  for (const i of cells.keys()) write(`class/Raft_u${i}_attempt_2026-12-01-10-00-00_election.ts`, solution(1));
+  const head =
+    'Last Name,First Name,Username,Student ID,Last Access,Availability,Raft Weekend [Total Pts: 100 Score] |1';
+  const roster = write('roster.csv', [head, ...cells.map((cell, i) => `L${i},F,u${i},,,Yes,"${cell}"`)].join('\n'));
+
+  const { grades, text } = await run({ roster });
+  expect(grades).toEqual(['10']);
+  expect(text.match(/(?<=keeps )\S+/g)).toEqual(['5', '6.5', '7', 'EX', 'EX']);
+  const replaced = await run({ replaceGrades: true });
+  expect(replaced.grades).toEqual(['10', '10', '10', '10']);
+  expect(replaced.text.match(/(?<=keeps )\S+/g)).toEqual(['EX', 'EX']);
 });
 
 test('results of release 0.25.0 with a deduction open, and their uploaded grade stays', async () => {
