@@ -4,6 +4,7 @@ import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
 import { weekendCommand } from '@weekend/system/terminal/command-line';
 import type { Stage } from '@weekend/workshop/stages';
+import { submissionFile } from '@weekend/workshop/submission-file';
 import { finishPostponedEnding } from '@weekend/workshop/workspace/finish-ending';
 import { saveGrade } from '@weekend/workshop/workspace/save-grade';
 import { describeReturn } from '@weekend/workshop/workspace/skip-note';
@@ -19,7 +20,7 @@ export async function gradeChanged(at: WorkspacePaths = workspacePaths, only?: S
     process.stderr.write(`${t('status-grading', { stage: stage.name })}\n`);
     // Loading the grader takes long, and most calls do not need it.
     const { gradeSubmission } = await import('@weekend/runner/grade/grade-submission');
-    const why = await gradeSubmission({ stage, file: at.studentFile(stage), randomOptions: {} }).then(
+    const why = await Promise.try(() => gradeSubmission({ stage, file: submissionFile(at.studentFile(stage)) })).then(
       (grade) => saveGrade(grade, files, at),
       (error: unknown) => {
         if (error instanceof UserError) return formatGradeError(error);

@@ -2,7 +2,7 @@
  * Reports saved files. Uses the file events of the system, and also checks the files regularly, because some systems send no
  * events, and macOS starts to send them late. Some editors first empty or replace the file, so a save is reported only when the text no longer changes.
  */
-import { type FSWatcher, readFileSync, statSync, watch } from 'node:fs';
+import { type FSWatcher, lstatSync, readFileSync, statSync, watch } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { isModule, listHelpers } from './list-modules.ts';
 
@@ -101,11 +101,11 @@ class Followed {
 
 const missingFile = '\u0000gone';
 
-/** Returns the file's text, followed by a value that changes with its helper files. */
+/** Returns the file's text, followed by a value that changes with its helper files, or when a file replaces a link. */
 function contentsOf(file: string): string {
   try {
     const text = readFileSync(file, 'utf8');
-    return text === '' ? '' : text + helpersOf(file).map(stampOf).join('');
+    return text === '' ? '' : [text, lstatSync(file).isSymbolicLink(), ...helpersOf(file).map(stampOf)].join('');
   } catch {
     return missingFile;
   }
