@@ -42,6 +42,22 @@ test('single nodes are unsealed, replaced, stopped and added', async () => {
   expect(run(['unseal', 'n2'], input).stdout).toContain('The cluster is open.');
 });
 
+test('keys such as arrows add nothing to a typed share, and an empty line ends the input', {
+  tags: ['tmux'],
+}, async () => {
+  const { folder, upSealed } = await startSealedWorkspace();
+  const [share = ''] = await upSealed(1);
+  const terminal = openTerminal(['cluster', 'unseal'], { columns: 200, rows: 24 }, folder);
+  await expect.poll(terminal.window, { timeout: 60_000 }).toContain('Share 1 of 3');
+  const ignored = ['Left', 'Up', 'C-Right', 'Home', 'DC', 'F1', 'F5', '\x1bOD'];
+  for (const key of [share.slice(0, 9), ...ignored, 'x', 'BSpace', share.slice(9), 'Enter']) terminal.press(key);
+  await expect.poll(terminal.window, { timeout: 60_000 }).toMatch(/Share \d of 3.*Share \d of 3/s);
+  expect(terminal.window()).toContain('Share 2 of 3');
+  expect(terminal.window().match(/•/g)).toHaveLength(share.length);
+  terminal.press('Enter');
+  await expect.poll(terminal.hasEnded, { timeout: 60_000 }).toBe(true);
+});
+
 test('all pasted shares count, and the terminal shows none of them', { tags: ['tmux'] }, async () => {
   const { folder, upSealed } = await startSealedWorkspace();
   const shares = await upSealed(1);

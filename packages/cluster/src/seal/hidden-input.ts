@@ -1,6 +1,7 @@
 /** Reads secret lines. In a terminal, shows a dot for each character. From a pipe, reads each line that is not empty. */
 import { on } from 'node:events';
-import { createInterface } from 'node:readline';
+import { createInterface, emitKeypressEvents, type Key } from 'node:readline';
+import { PassThrough } from 'node:stream';
 import type { ReadStream } from 'node:tty';
 
 export interface HiddenInput {
@@ -30,7 +31,7 @@ function pipedInput(): HiddenInput {
 
 /** Stays in raw mode between two questions, so that the terminal does not show the rest of a pasted text. */
 function terminalInput(terminal: ReadStream): HiddenInput {
-  const keys = readKeys(terminal);
+  const keys = readKeys(terminal.setEncoding('utf8'));
   return {
     async readSecret(question) {
       terminal.setRawMode(true);
@@ -44,36 +45,27 @@ function terminalInput(terminal: ReadStream): HiddenInput {
 }
 
 /** Returns each typed or pasted key. In a pasted text, CRLF and empty lines count as one Enter. */
-async function* readKeys(terminal: ReadStream): AsyncGenerator<string> {
-  for await (const [text] of on(terminal.setEncoding('utf8').resume(), 'data', { close: ['end'] }))
-    yield* text.replaceAll(/[\r\n]\s*/g, '\n');
+async function* readKeys(terminal: ReadStream): AsyncGenerator<Key> {
+  const input = new PassThrough();
+  emitKeypressEvents(input);
+  terminal.on('data', (text) => input.write(String(text).replaceAll(/[\r\n]\s*/g, '\n'))).on('end', () => input.end());
+  for await (const [, key] of on(input, 'keypress', { close: ['end'] })) yield key;
 }
 
-async function readLine(keys: AsyncIterator<string>): Promise<string | undefined> {
+/** Shows a dot for each character, and ignores other keys, such as arrows. Returns `undefined` for Ctrl-C and Ctrl-D. */
+async function readLine(keys: AsyncIterator<Key>): Promise<string | undefined> {
   let text = '';
   for (;;) {
-    const { value: key, done } = await keys.next();
-    if (done || endKeys.includes(key)) return undefined;
-    if (key === '\n') return text;
-    text = applyKey(text, key);
+    const { value, done } = await keys.next();
+    const { name, ctrl, sequence = '' }: Key = value ?? {};
+    if (done || (ctrl && (name === 'c' || name === 'd'))) return undefined;
+    if (name === 'enter') return text;
+    if (name === 'backspace' && text !== '') {
+      process.stdout.write('\b \b');
+      text = text.slice(0, -1);
+    } else if (/^\P{Cc}$/u.test(sequence)) {
+      process.stdout.write('•');
+      text += sequence;
+    }
   }
-}
-
-/** Ctrl-C and Ctrl-D. */
-const endKeys: readonly string[] = ['\x03', '\x04'];
-
-const backspaces: readonly string[] = ['\x7f', '\b'];
-
-/**
- * Returns the text after this key press, and adds or removes a dot. Ignores other control characters, such as those of arrow
- * keys.
- */
-function applyKey(text: string, key: string): string {
-  if (backspaces.includes(key)) {
-    if (text !== '') process.stdout.write('\b \b');
-    return text.slice(0, -1);
-  }
-  if (key < ' ') return text;
-  process.stdout.write('•');
-  return text + key;
 }
