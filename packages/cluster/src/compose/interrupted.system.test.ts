@@ -1,10 +1,11 @@
-/** Tests that an interrupted run of the generator, or two runs at once, end as a single run does. */
+/** Tests that an interrupted run of the generator, or two runs at once, end as a single run does, also in a read-only clone. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/system/paths';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
-import { expect, test } from 'vitest';
+import { copyRepository } from '@weekend/workshop/testing/repository-copy';
+import { expect, onTestFinished, test } from 'vitest';
 import { readVariable } from './env-file.ts';
 import { generate } from './generate.ts';
 import { parseGeneratedFile } from './generated-file.ts';
@@ -57,5 +58,22 @@ test('of two first runs at once, the second one finds the file of the first', as
   const runs = ['3', '5'].map((nodes) => generate([nodes, '-o', join(folder, 'docker-compose.yml')]));
   const errors = (await Promise.allSettled(runs)).flatMap((run) => ('reason' in run ? String(run.reason) : []));
   expect(errors).toEqual([expect.stringContaining('already exists')]);
+  readProject(folder);
+});
+
+test.for([false, true])('a read-only clone writes elsewhere, one run at a time (it has .weekend: %s)', (wasUsed) => {
+  const [clone, folder] = [copyRepository(), temporaryFolder()];
+  if (wasUsed) mkdirSync(join(clone, '.weekend'), { mode: 0o555 });
+  chmodSync(folder, 0o777);
+  chmodSync(clone, 0o555);
+  onTestFinished(() => chmodSync(clone, 0o755));
+  // The user root can write to each folder, so the script becomes another user.
+  const script = `const { generate } = await import('@weekend/cluster/compose/generate');
+    if (process.getuid() === 0) process.setuid(65534);
+    const runs = process.argv.slice(1).map((file, i) => generate([String(3 + i), '-o', file]));
+    for (const { reason } of await Promise.allSettled(runs)) console.log(reason?.message ?? 'written');`;
+  const files = [folder, folder, clone, join(folder, 'missing')].map((each) => join(each, 'docker-compose.yml'));
+  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script, ...files], { cwd: clone });
+  expect(String(stdout)).toMatch(/^written\n.*already exists.*permission.*folder does not exist/s);
   readProject(folder);
 });
