@@ -12,9 +12,9 @@ const checkpoint = (stage: string, step: number): string =>
 const forgetsVote = checkpoint('election', 3).replace(
   /onRequestVote\([^{]*\{\n/,
   `$&    const note = \`<b>  \${from}\${'x'.repeat(150)}\`; // ${'A long line. '.repeat(20)}
-    for (let tries = 0; tries < 6; tries++) {
+    for (let tries = 0; tries < 9; tries++) {
       const twice = tries * 2;
-      if (note && twice > 8) state.votedFor = null;
+      if (note && tries === 4) state.votedFor = null;
     }\n`,
 );
 
@@ -34,7 +34,7 @@ export async function checkCalls(page: Page, url: string): Promise<void> {
   const bar = page.locator('.call-bar');
   const chosen = bar.locator('option:checked');
   const note = valuesOf(page, 'const note');
-  await bar.getByText(/^These lines ran in the last call of onRequestVote at n1/).waitFor();
+  await bar.getByText(/^These lines ran in one call of onRequestVote at n1/).waitFor();
   expect(await page.locator('.line-values').count()).toBeLessThanOrEqual(4);
 
   await page.locator('.scene-place').getByRole('radio', { checked: true }).press('ArrowUp');
@@ -42,15 +42,15 @@ export async function checkCalls(page: Page, url: string): Promise<void> {
   expect(await note.innerText()).toContain('"<b>  n2x');
   const passes = valuesOf(page, 'const twice');
   const readPasses = async () => (await passes.innerText()).match(/(?<=twice = )\d+/g)?.join();
-  expect(await readPasses()).toBe('0,2,8,10');
-  expect(await valuesOf(page, 'let tries').innerText()).toMatch(/tries = 5.*tries = 6/s);
-  await passes.getByText('2 more').click();
-  expect(await readPasses()).toBe('0,2,4,6,8,10');
+  expect(await readPasses()).toBe('0,2,8,14,16');
+  expect(await valuesOf(page, 'let tries').innerText()).toMatch(/tries = 8.*tries = 9/s);
+  await passes.getByText('2 more').first().click();
+  expect(await readPasses()).toBe('0,2,4,6,8,14,16');
 
   await bar.getByRole('combobox').selectOption({ index: (await bar.locator('option').count()) - 1 });
   await note.filter({ hasText: 'n3xxx' }).waitFor();
   await page.locator('.lanes-deciding.lanes-selected').waitFor();
-  expect(await readPasses()).toBe('0,2,4,6,8,10');
+  expect(await readPasses()).toBe('0,2,4,6,8,14,16');
   expect(await bar.locator('.call-event').innerText()).toMatch(/^Event 6: .*n3/);
   const count = await bar.locator('option').count();
   for (let number = count; number > 0; number--) {

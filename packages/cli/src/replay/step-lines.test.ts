@@ -1,20 +1,29 @@
+import { findStage } from '@weekend/workshop/stages';
 import { expect, test } from 'vitest';
-import { changeLines, outcomeLines } from './step-lines.ts';
+import { briefChangeLines, changeLines } from './step-lines.ts';
+
+const stage = findStage('snapshots');
 
 test('a short change has one line', () => {
-  expect(changeLines([{ path: 'currentTerm', before: 4, after: 5 }], 1, '  ')).toEqual(['  currentTerm: 4 → 5']);
+  expect(changeLines(stage, [{ path: 'currentTerm', before: 4, after: 5 }], 1, '  ')).toEqual(['  currentTerm: 4 → 5']);
 });
 
 test('a long old value does not hide the new one', () => {
   const change = { path: 'role', before: { votes: Array(30).fill('n1') }, after: { kind: 'follower' } };
-  expect(changeLines([change], 1, '  ')).toEqual([
+  expect(changeLines(stage, [change], 1, '  ')).toEqual([
     expect.stringMatching(/^ {2}role: .*…$/),
     '    → {kind: "follower"}',
   ]);
 });
 
-test('the state leaves out an object that the call has shown, unless it has changed since', () => {
-  const step = { node: 'n1', state: { votes: ['n1'] }, changes: [], effects: [] } as never;
-  expect(outcomeLines(step, ['votes'], ['state.votes = ["n1"]'])).toEqual([]);
-  expect(outcomeLines(step, ['votes'], ['state.votes = []'])).toEqual(['  n1 also has: votes = ["n1"]']);
+test('the changes of a long list do not hide another field', () => {
+  const removed = Array.from({ length: 20 }, (_, i) => ({ path: `log[${i}]`, before: i }));
+  const text = briefChangeLines(stage, [...removed, { path: 'commitIndex', before: 0, after: 20 }], '', 80).join(' ');
+  expect(text).toMatch(/^changed: log entry 1 was removed.*commitIndex: 0 → 20;\s+… and 15 more$/);
+});
+
+test('the log of a student’s own design keeps its indexes', () => {
+  const changes = [{ path: 'log[0]', after: 7 }];
+  expect(changeLines(findStage('own-raft'), changes, 1, '')).toEqual(['log[0] = 7']);
+  expect(changeLines(stage, changes, 1, '')).toEqual(['log entry 1 = 7']);
 });

@@ -67,18 +67,18 @@ test('starts at the report’s call, and moves by call or by event', () => {
   expect(screenAfter(failure, 'next', 'down')).toMatch(/^✘ the rule/);
 });
 
-test('only the last call of an event says what the event did, and the state has only the fields that change', () => {
-  const stateWith = (size: number, term = 1) => ({ me: 'n1', term, store: { size, unused: 'x'.repeat(60) } });
+test('each call of an event ends with its own outcome, and an event without a call with that of the event', () => {
   const trace = [
-    { kind: 'boot', at: 0, node: 'n1', saved: {}, state: stateWith(0) },
-    { kind: 'timer', at: 1, node: 'n1', timer: 'tick', state: stateWith(1) },
+    { kind: 'boot', at: 0, node: 'n1', saved: {}, state: { applied: 0, term: 1 } },
+    { kind: 'timer', at: 1, node: 'n1', timer: 'tick', state: { applied: 1, term: 1 } },
     { kind: 'save', at: 1, node: 'n1', changes: { size: 1 } },
-    { kind: 'timer', at: 2, node: 'n1', timer: 'tick', state: stateWith(1, 2) },
+    { kind: 'timer', at: 2, node: 'n1', timer: 'tick', state: { applied: 1, term: 2 } },
   ] as unknown as Trace<Shape>;
-  const failure = failureOf({ trace, calls: [callOf(0, ['x = 1'], 1), callOf(1, ['x = 2'], 1)] });
-  expect(screenAfter(failure)).toMatch(/↳ x = 2.*store.size: 0 → 1\n +saves size=1\n +n1 also has: term = 1\n\n/s);
-  expect(screenAfter(failure, 'down')).toMatch(/term: 1 → 2\n +n1 also has: store.size = 1\n\n/);
-  expect(screenAfter(failure, 'previous')).not.toContain('size');
+  const outcome = { changes: [{ path: 'applied', before: 0, after: 1 }], effects: [{ saved: { size: 1 } }] };
+  const failure = failureOf({ trace, calls: [{ ...callOf(0, ['x = 1'], 1), outcome }, callOf(1, ['x = 2'], 1)] });
+  expect(screenAfter(failure, 'previous')).toMatch(/↳ x = 1\n +changed: applied: 0 → 1\n +saves size=1\n\n/);
+  expect(screenAfter(failure)).toMatch(/↳ x = 2\n\n/);
+  expect(screenAfter(failure, 'down')).toMatch(/changed: term: 1 → 2\n\n/);
 });
 
 test('each pass of a long loop can be reached', () => {

@@ -1,9 +1,7 @@
 /** Lists the lines of a call in the order in which they ran. A helper's lines are indented below its call. */
-import type { CallValues, CodeLine, Repetition } from '@weekend/grading/code-lines';
+import type { CallValues, CodeLine } from '@weekend/grading/code-lines';
 import { type ExplainedLine, formatRun, listRuns, type PlacedRun, withoutRepeatedObjects } from './explain-values.ts';
-
-/** A long loop keeps this many passes at each end, and a helper this many calls. */
-const keptAtEachEnd = 2;
+import { isFoldedPass } from './folds.ts';
 
 type FoldedRun = PlacedRun & { omitted?: number };
 
@@ -62,13 +60,11 @@ const shorten = (lines: readonly CodeLine[]): CodeLine[] =>
     return { ...each, text: start === each.text && lines.length === 1 ? start : `${start} …` };
   });
 
-/** Replaces the middle passes of a loop, with the helpers that they call, by one run that counts them. */
+/** Replaces neighbouring folded passes, with the helpers that they call, by one run that counts them. */
 function foldLongLoops(runs: readonly FoldedRun[]): FoldedRun[] {
-  const isMiddle = ({ number, count }: Repetition): boolean =>
-    count > 2 * keptAtEachEnd + 1 && number > keptAtEachEnd && number <= count - keptAtEachEnd;
   const kept: FoldedRun[] = [];
   for (const run of runs) {
-    const [last, isFolded] = [kept.at(-1), run.repetitions.some(isMiddle)];
+    const [last, isFolded] = [kept.at(-1), run.repetitions.some(isFoldedPass)];
     if (!last?.omitted || !(isFolded || run.depth > last.depth))
       kept.push(isFolded ? { ...run, inputs: [], results: [], omitted: 1 } : run);
     else if (run.begins && run.depth === last.depth && run.repetitions.length === last.repetitions.length)

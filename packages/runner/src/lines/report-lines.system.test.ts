@@ -21,3 +21,11 @@ test.for([
   });
   expect(milestones[0]?.failure?.blamed).toMatchObject({ functions: ['onAppendEntriesReply'], passes });
 });
+
+test('a student’s own design gets values, but no function of a solution', async () => {
+  const solution = readFileSync(new URL('../../../../solutions/99-own-raft/own-raft.ts', import.meta.url), 'utf8');
+  const file = submission(solution.replace('2 * count >', '9 * count >'), 'own-raft.ts');
+  const { milestones } = await gradeSubmission({ stage: findStage('own-raft'), file, milestone: 'elects' });
+  expect(milestones[0]?.failure?.values?.rows.length).toBeGreaterThan(0);
+  expect(milestones[0]?.failure?.blamed).toBeUndefined();
+});

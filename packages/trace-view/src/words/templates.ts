@@ -1,5 +1,7 @@
 /** Encodes the plain words as ids with values, so that the program that displays them can choose the language. */
+
 import { encodeText, renderText } from '@weekend/protocol/encoded-text';
+import { escapeInvisible } from '@weekend/protocol/escape-invisible';
 import type { Language } from '@weekend/protocol/language';
 import * as en from './en.ts';
 import * as ja from './ja.ts';
@@ -31,7 +33,7 @@ export const decodeWords = (encoded: string, language: Language): string =>
 /** Returns a value as JSON, so that an empty string is visible. Cuts a long value. */
 export function formatValue(value: unknown): string {
   const text = String(JSON.stringify(value));
-  return text.length > 24 ? `${text.slice(0, 20)}…` : text;
+  return escapeInvisible(text.length > 24 ? `${text.slice(0, 20)}…` : text);
 }
 
 /** Returns, for example, `1, 1, 4`. Counts the equal terms of a long log, as in `1, 4 (×100)`, and leaves out its middle. */

@@ -1,6 +1,7 @@
 /** Shows the values of a call below their lines. A line shows them only while it has the text that was graded. */
 import { type Extension, StateEffect, type StateEffectType, StateField } from '@codemirror/state';
 import { Decoration, EditorView, WidgetType } from '@codemirror/view';
+import type { Fold } from '../../server/http-types.ts';
 import { words } from '../messages/words.ts';
 import type { MarkedLine } from '../pages/grade/marks.ts';
 
@@ -21,26 +22,25 @@ export const lineValues: Extension = [
     const decorations = state.field(valuesField).flatMap((marked) => {
       const shown = state.doc.line(marked.line);
       if (!marked.runs?.length || shown.text.trimEnd() !== marked.text?.trimEnd()) return [];
-      const widget = new ValuesWidget(marked.runs, shown.text);
+      const widget = new ValuesWidget(marked.runs, marked.folds ?? [], shown.text);
       return Decoration.widget({ widget, block: true, side: 1 }).range(shown.to);
     });
     return Decoration.set(decorations, true);
   }),
 ];
 
-/** The middle passes of a loop are folded, so that the code stays readable. The last pass and the final check stay visible. */
-const openRunsAtEachEnd = 2;
-
-/** The texts of the lines whose passes the student has unfolded. The editor creates a widget again when it comes into view. */
-const unfoldedLines = new Set<string>();
+/** The folds that the student has opened, by their position and the text of their line. The editor creates a widget again when it comes into view. */
+const openFolds = new Set<string>();
 
 class ValuesWidget extends WidgetType {
   readonly runs: readonly string[];
+  readonly folds: readonly Fold[];
   readonly code: string;
 
-  constructor(runs: readonly string[], code: string) {
+  constructor(runs: readonly string[], folds: readonly Fold[], code: string) {
     super();
     this.runs = runs;
+    this.folds = folds;
     this.code = code;
   }
 
@@ -50,14 +50,18 @@ class ValuesWidget extends WidgetType {
 
   toDOM(view: EditorView): HTMLElement {
     const rows: HTMLElement[] = this.runs.map((run) => element('p', `↳ ${run}`));
-    const folded = rows.slice(openRunsAtEachEnd, -openRunsAtEachEnd);
-    const more = element('details', element('summary', words.peek().editor.calls.more(folded.length)), ...folded);
-    more.open = unfoldedLines.has(this.code);
-    more.ontoggle = () => {
-      unfoldedLines[more.open ? 'add' : 'delete'](this.code);
-      view.requestMeasure();
-    };
-    const box = element('div', ...(folded.length > 1 ? rows.toSpliced(openRunsAtEachEnd, folded.length, more) : rows));
+    for (const { start, end, passes } of this.folds.toReversed()) {
+      const summary = element('summary', words.peek().editor.calls.more(passes));
+      const more = element('details', summary, ...rows.slice(start, end));
+      const key = `${start} ${this.code}`;
+      more.open = openFolds.has(key);
+      more.ontoggle = () => {
+        openFolds[more.open ? 'add' : 'delete'](key);
+        view.requestMeasure();
+      };
+      rows.splice(start, end - start, more);
+    }
+    const box = element('div', ...rows);
     box.className = 'line-values';
     box.style.setProperty('--indent', `${this.code.search(/\S/)}ch`);
     return box;
