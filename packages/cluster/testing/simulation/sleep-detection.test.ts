@@ -71,8 +71,28 @@ describe.for([
     read('default');
     clocks.monotonic += lease + 1;
     confirm();
+    expect(read('default')).toBe(true);
     clocks.offset += 60_000;
     expect(read('default')).toBe(false);
+  });
+
+  test('a second jump begins the wait again', async () => {
+    const { clocks, read, confirm } = await startLeader();
+    clocks.offset += 60_000;
+    read('default');
+    clocks.monotonic += lease - 1;
+    confirm();
+    clocks.offset += 60_000;
+    clocks.monotonic += 2;
+    expect(read('default')).toBe(false);
+  });
+
+  test('one late reading of the wall clock delays only its own read', async () => {
+    const { clocks, read } = await startLeader();
+    clocks.offset = 20;
+    expect(read('default')).toBe(false);
+    clocks.offset = 0;
+    expect(read('default')).toBe(true);
   });
 
   test('without a jump, each default read uses the lease', async () => {
