@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { findStage } from '@weekend/workshop/stages';
+import { dirname } from 'node:path';
+import { findMutants } from '@weekend/grading/mutants';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { gradeSubmission } from '../grade/grade-submission.ts';
@@ -23,9 +25,9 @@ test.for([
 });
 
 test('a student’s own design gets values, but no function of a solution', async () => {
-  const solution = readFileSync(new URL('../../../../solutions/99-own-raft/own-raft.ts', import.meta.url), 'utf8');
-  const file = submission(solution.replace('2 * count >', '9 * count >'), 'own-raft.ts');
-  const { milestones } = await gradeSubmission({ stage: findStage('own-raft'), file, milestone: 'elects' });
+  const stage = findStage('own-raft');
+  const [{ file, milestone } = expect.fail()] = findMutants(dirname(referenceFile(stage)));
+  const { milestones } = await gradeSubmission({ stage, file, milestone });
   expect(milestones[0]?.failure?.values?.rows.length).toBeGreaterThan(0);
   expect(milestones[0]?.failure?.blamed).toBeUndefined();
 });
