@@ -4,10 +4,10 @@ import { dirname, join } from 'node:path';
 import type { Lineup } from '../src/lineup.ts';
 import { checkpointFiles, mainPathStages, referenceFile, type Stage } from '../src/stages.ts';
 
-/** Returns the stage's `main-path.ts`, or its last checkpoint if it has no such file. */
+/** Returns the stage's `main-path.ts`, or else its last checkpoint, or else its reference solution. */
 export function mainPathFile(stage: Stage): string {
   const file = join(dirname(referenceFile(stage)), 'main-path.ts');
-  return existsSync(file) ? file : (checkpointFiles(stage).at(-1) as string);
+  return existsSync(file) ? file : (checkpointFiles(stage).at(-1) ?? referenceFile(stage));
 }
 
 export const mainPathFiles: Lineup = Object.fromEntries(

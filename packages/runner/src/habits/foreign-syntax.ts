@@ -60,7 +60,7 @@ export const foreignSyntax: readonly (readonly [string, RegExp, Replacement])[] 
   ['*', /(?<=[([{,] ?)\*\*?(?=[\w[])/g, '...'],
   [
     '{ name = value }',
-    /(?<=(?:[\w\]] = |\w\(|\w, |return )\{(?:CODE,)? ?)\.?(\w+) ?=(?![=>]) ?(?!.*\}(?::|\) ?[{:=]))/g,
+    /(?<=(?:[\w\]] = |\w\(|\w, |return )\{(?:CODE,)? ?)\.?(\w+) ?=(?![=>]) ?(?!.*\}(?::|(?:, \w+)*\) ?[{:=]))/g,
     '$1: ',
   ],
   ['=> { name: value }', /=> (\{ ?\w+: ITEM,CODE\})(?=\))/, '=> ($1)'],
