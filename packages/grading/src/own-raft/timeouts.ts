@@ -1,13 +1,15 @@
-/** Measures a file's election timeouts, to explain why its cluster makes no progress. A file that makes progress is not measured. */
+/** Measures a file's election timeouts, to explain why its cluster has no leader that stays. Other files are not measured. */
 import type { Millis } from '@weekend/protocol';
 import { simulate } from '@weekend/simulator';
 import type { CheckFailed } from '../check.ts';
+import type { Mistake } from '../texts/texts.ts';
 import { failure } from './check.ts';
 import { limits } from './limits.ts';
 import type { AnyRaft } from './read-view.ts';
 
 /** Returns a failure if the timeouts are clearly outside the task's limits. A design with ticks can exceed a limit by one tick. */
-export function checkTimeouts(raft: AnyRaft): CheckFailed | undefined {
+export function checkTimeouts(raft: AnyRaft, mistake: Mistake | undefined): CheckFailed | undefined {
+  if (mistake?.id !== 'no-leader' && mistake?.id !== 'leader-changes') return undefined;
   const times = Array.from({ length: 40 }, (_, seed) => measureTimeout(raft, seed));
   if (times.includes(undefined)) return undefined;
   const min = Math.round(Math.min(...(times as Millis[])));

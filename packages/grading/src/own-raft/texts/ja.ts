@@ -79,6 +79,7 @@ export const ja: Translation<typeof en> = {
     'own-view': '{event}。その後の {node}：`{view}`',
     'own-fields': '{event}。状態の変化：`{fields}`',
     'own-clock': '{node} の時計が {ms} ms 先に飛ぶ',
+    'own-selection': '… 長い実行のうち、種類ごとに最後のイベントだけを表示します',
     'own-last-view': '終了時の {node}：`{view}`',
     'own-down': '終了時、{node} は停止しています',
   },

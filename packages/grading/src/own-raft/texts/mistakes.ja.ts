@@ -1,14 +1,16 @@
 /** The Japanese texts of the mistakes of stage 99. */
 import type { MistakesTranslation } from '../../texts/texts.ts';
 import { limits } from '../limits.ts';
-import type { mistakes as en } from './mistakes.en.ts';
+import type { mistakes as en, Loss } from './mistakes.en.ts';
 
-const deletionHint = (node: string): string =>
-  `${node} は、リーダーが同じ位置に持っているリクエストを削除しました。メッセージが短いときや遅れて届いたとき、食い違いがなければ、フォロワーは後ろのエントリを残していますか。`;
+const lossHint = ({ node, isRestart }: Loss): string =>
+  isRestart
+    ? `${node} は再起動して、ログのリクエストを失いました。ログを変えるすべてのイベントで、それを保存していますか。\`start\` は \`saved\` からそれを読んでいますか。`
+    : `${node} は、リーダーが同じ位置に持っているリクエストを削除しました。メッセージが短いときや遅れて届いたとき、食い違いがなければ、フォロワーは後ろのエントリを残していますか。`;
 
-const commitHint = (isLeader: boolean, deleter: string): string =>
-  deleter
-    ? deletionHint(deleter)
+const commitHint = (isLeader: boolean, loss: Loss | null): string =>
+  loss
+    ? lossHint(loss)
     : isLeader
       ? 'リーダーは、どの複製を数えましたか。今のタームの返信だけを数え、前のタームで知ったことは忘れていますか。フォロワーの返信は、リーダーと一致するエントリだけを報告していますか。'
       : 'フォロワーは、古いタームのメッセージや、直前のエントリのタームが自分のログと違うメッセージを断っていますか。食い違うエントリを置き換え、このメッセージで確認できた所までだけをコミットしていますか。';
@@ -51,24 +53,24 @@ export const mistakes: MistakesTranslation<typeof en> = {
       ? `${restarted} はこのタームで再起動しました。その前と後の両方で投票しましたか。自分への票も含めて票を保存し、\`start\` で読んでいますか。`
       : '自分への票も含めて、このタームで 2 回投票したノードはありますか。なければ、候補者が反対票、古い票、重複した票を数えたり、ちょうど半分の票で足りるとしたりしていませんか。',
   }),
-  'commit-without-majority': ({ node, request, position, isLeader, deleter, nodes, size }) => ({
+  'commit-without-majority': ({ node, request, position, isLeader, loss, nodes, size }) => ({
     found: `${node} は ${request} を ${position} 番目としてコミットしました。${size} ノードのうち、その位置に持っているのは ${nodes} だけです。`,
     expected: 'リクエストは、過半数が保存してからコミットします。',
     rule: 'Raft §5.3',
-    hint: commitHint(isLeader, deleter),
+    hint: commitHint(isLeader, loss),
   }),
-  'commits-differ': ({ node, request, position, isLeader, deleter, other, earlier }) => ({
+  'commits-differ': ({ node, request, position, isLeader, loss, other, earlier }) => ({
     found: `${node} は ${position} 番目に ${request} をコミットしていますが、${other} はそこに ${earlier} をコミットしました。`,
     expected: 'すべてのノードが、同じリクエストを同じ順にコミットします。',
     rule: 'State Machine Safety (Raft Figure 3)',
-    hint: commitHint(isLeader, deleter),
+    hint: commitHint(isLeader, loss),
   }),
   'commit-lost': ({ node, other, request, cause, nodes, size }) => ({
     found: `${other} がコミットした ${request} を、${node} が失いました。${size} ノードのうち、まだその位置に持っているのは ${nodes} だけです。`,
     expected: 'コミット済みのリクエストは、過半数のログに残ります。',
     rule: 'Raft §5.3; Figure 2',
     hint: {
-      restart: `${node} は、ログを変えたすべてのイベントでそれを保存しましたか。\`start\` は \`saved\` からそれを読んでいますか。`,
+      restart: lossHint({ node, isRestart: true }),
       leader:
         '削除したエントリは、本当にメッセージのエントリと食い違っていましたか。メッセージが短いとき、遅れて届いたとき、古いタームのものであるとき、フォロワーは後ろのエントリを残していますか。',
       other: `このイベントは、今のタームのリーダーからのメッセージではありません。${node} は、古いタームから届いたエントリを断っていますか。`,
@@ -150,28 +152,28 @@ export const mistakes: MistakesTranslation<typeof en> = {
           ? 'リーダーは、すべてのピアに十分な頻度でハートビートを送っていますか。タイマーは 1 回しか切れません。セットし直していますか。'
           : 'ハートビートを受け取ったら、同じタームの候補者でも、選挙タイマーをセットし直していますか。',
   }),
-  'no-answer': ({ node, ms, request, reached, deleter }) => ({
+  'no-answer': ({ node, ms, request, reached, loss }) => ({
     found: `${node} は障害のない ${ms / 1000} 秒の間リーダーでしたが、どの試行にも 1 秒以内に答えませんでした。最後の試行は ${request} です。`,
     expected: '過半数が動いていて互いにつながっているので、応答を返します。',
     rule: 'Raft §5.3, §8',
     hint: {
       node: `このリクエストは ${node} のログにありません。リーダーはリクエストをどう扱いますか。前に見たことのあるリクエストではどうですか。`,
-      get: 'この get はログにありません。ログを通さない設計なら、get は何を待っていますか。それは、新しい書き込みがなくても起こりますか。',
-      log: deleter
-        ? deletionHint(deleter)
+      get: 'この get はログにありません。リーダーはそれをどう扱いますか。ログを通さない設計なら、get は何を待っていますか。それは、新しい書き込みがなくても起こりますか。',
+      log: loss
+        ? lossHint(loss)
         : `このリクエストは ${node} のログにありますが、コミットされていません。リーダーは、断られたら前に戻り、失われたエントリを再送していますか。自分の複製も数えていますか。`,
       commit: `${node} はこのリクエストをコミットしています。繰り返されたリクエストの場合も、エントリを適用して送信元に返信していますか。`,
     }[reached],
   }),
-  'stays-behind': ({ node, leader, ms, count, all, hasAll, deleter }) => ({
+  'stays-behind': ({ node, leader, ms, count, all, hasAll, loss }) => ({
     found: `リーダー ${leader} のもとで障害なく ${ms / 1000} 秒たっても、${node} がコミットしたリクエストは ${all} 個のうち ${count} 個です。`,
     expected:
       '動いているすべてのノードが、すべてのコミットを知ります。遅れたフォロワーは、ハートビートごとに 1 エントリ以上追いつきます。',
     rule: 'Raft §5.3',
     hint: hasAll
       ? `${node} のログには、これらのリクエストがすべてあります。エントリのないハートビートでも、コミットインデックスは上がりますか。`
-      : deleter
-        ? deletionHint(deleter)
+      : loss
+        ? lossHint(loss)
         : `${node} のログには、これらのリクエストがそろっていません。リーダーは、断られたら前に戻り、失われたエントリを再送していますか。フォロワーは、食い違うエントリを置き換えていますか。`,
   }),
   'endless-events': ({ isTimer, max }) => ({
