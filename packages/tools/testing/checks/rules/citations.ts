@@ -13,7 +13,7 @@ export const citations: Rule = {
 
 /** The sections that texts may cite. Look a section up in its paper before you add it. */
 const sections: Readonly<Record<string, string>> = {
-  Raft: '2 5 5.1 5.2 5.3 5.4 5.4.1 5.4.2 5.4.3 5.6 6 7 8 9.3',
+  Raft: '2 5 5.1 5.2 5.3 5.4 5.4.1 5.4.2 5.4.3 5.5 5.6 6 7 8 9.3',
   dissertation: '4.1 4.2 4.2.1 4.2.2 4.2.3 6.3 6.4 6.4.1 9.6 10.2.1 10.2.2',
   SWIM: '3 3.1 3.2 4 4.1 4.2 4.3',
   Borg: '2.5 3.2 3.4',

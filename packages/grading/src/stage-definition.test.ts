@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
-import { checkAddedStage } from './check-added-stage.ts';
-import { describeStage } from './stage-definition.ts';
+import { checkAddedStage, describeStage } from './stage-definition.ts';
 import { builtInStages, type Stage } from './stages.ts';
 
 const check = (folder: Stage['folder']) => () =>
