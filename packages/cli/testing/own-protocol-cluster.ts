@@ -58,7 +58,7 @@ export async function startAndBreak(workspace: Workspace, runtime: string): Prom
 
   await succeed('kill n2');
   const status = await succeed('status');
-  expect(status).toMatch(/n1 \d of 1 role="leader" value="A" n2 stopped Code in use: \S+ instead of Raft. $/);
+  expect(status).toMatch(/n1 \d of 1 role="leader" value="A" n2 stopped Code in use: \S+ $/);
   await succeed('start n2');
   expect(await readState(basePort + 1)).toEqual({ me: 'n2', peers: ['n1'], role: 'leader', value: 'A' });
   expect(await succeed('logs n2')).toContain('n2 print Error: only a printed line');
