@@ -3,6 +3,7 @@
  * calls the handler for each message and timer, adds updates to every message, and exchanges full state.
  */
 import { type Address, type Protocol, type World, withChanges } from '@weekend/protocol';
+import { recordEffect } from '@weekend/protocol/execution';
 import { type Coordinates, initialCoordinates } from './coordinates.ts';
 import { receiveEvent, sendEvent } from './events.ts';
 import type { Membership } from './membership.ts';
@@ -109,8 +110,13 @@ function addingUpdates(
   const sends: { to: Address; message: Message }[] = [];
   handle(
     withChanges(world, {
-      // Copies the message, because the handler may change it afterwards.
-      send: (to, message) => void sends.push({ to, message: { ...message } }),
+      send(to, message) {
+        // Copies the message, because the handler may change it afterwards.
+        const sent = { to, message: { ...message } };
+        sends.push(sent);
+        // The runtime gets the message only after the call has ended, too late for the call's record.
+        recordEffect(sent);
+      },
     }),
   );
   for (const { to, message } of sends) {

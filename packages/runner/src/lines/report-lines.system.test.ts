@@ -31,3 +31,15 @@ test('a student’s own design gets values, but no function of a solution', asyn
   expect(milestones[0]?.failure?.values?.rows.length).toBeGreaterThan(0);
   expect(milestones[0]?.failure?.blamed).toBeUndefined();
 });
+
+test('a call of stage 09 lists its messages, although the node sends them after the call', async () => {
+  const stage = findStage('gossip');
+  const mutants = findMutants(dirname(referenceFile(stage)));
+  const { file, milestone } = mutants.find(({ name }) => name === 'any-ack-will-do') ?? expect.fail();
+  const { milestones } = await gradeSubmission({ stage, file, milestone, calls: true });
+  const calls = milestones[0]?.failure?.calls ?? [];
+  expect(calls.slice(0, 2).map(({ name, outcome }) => [name, outcome?.effects])).toEqual([
+    ['onProbe', [{ to: 'n2', message: { kind: 'ping', sequence: 1 } }]],
+    ['selectUpdates', []],
+  ]);
+});
