@@ -14,7 +14,8 @@ export function observeOutcomes(
   const hasShortForm = (value: unknown): boolean => notation?.(value, () => '') !== undefined;
   const observer: CallObserver = ({ number }, [state]) => {
     if (!numbers.has(number)) return undefined;
-    const before = copyIfPlain(state);
+    // A list is not a state. Its changes would have no name, such as `[2] was removed`, and the rows of values show them.
+    const before = Array.isArray(state) ? undefined : copyIfPlain(state);
     return ({ effects }) => {
       const after = before && copyIfPlain(state);
       const changed = after ? changes(before, after, hasShortForm) : [];
