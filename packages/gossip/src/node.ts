@@ -108,17 +108,14 @@ function addingUpdates(
   handle: (world: World<Gossip>) => void,
 ): undefined {
   const sends: { to: Address; message: Message }[] = [];
-  handle(
-    withChanges(world, {
-      send(to, message) {
-        // Copies the message, because the handler may change it afterwards.
-        const sent = { to, message: { ...message } };
-        sends.push(sent);
-        // The runtime gets the message only after the call has ended, too late for the call's record.
-        recordEffect(sent);
-      },
-    }),
-  );
+  const send = (to: Address, message: Message): void => {
+    // Copies the message, because the handler may change it afterwards.
+    const sent = { to, message: { ...message } };
+    sends.push(sent);
+    // The runtime gets the message only after the call has ended, too late for the call's record.
+    recordEffect(sent);
+  };
+  handle(withChanges(world, { send }));
   for (const { to, message } of sends) {
     if (message.kind === 'ping') notePing(state, to, message.sequence, world.now);
     const updates = message.kind === 'push-pull' ? [] : selectedUpdates(membership, state, to);
