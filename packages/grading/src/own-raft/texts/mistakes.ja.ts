@@ -45,6 +45,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
     rule: 'Raft §5.2',
     hint: '候補者は、今のタームの賛成票だけを、ノードごとに 1 回だけ数えていますか。自分を含む全ノードの半分より多い票を求めていますか。',
   }),
+  'leads-newer-term': ({ node, term }) => ({
+    found: `リーダー ${node} はターム ${term} に移りましたが、リーダーのままです。`,
+    expected: 'ノードがリーダーになるのは、自分が選挙に勝ったタームだけです。',
+    rule: 'Raft §5.1',
+    hint: 'リーダーは、タームが変わったら必ずフォロワーになりますか。',
+  }),
   'two-leaders': ({ node, other, term, restarted }) => ({
     found: `${other} と ${node} の両方が、ターム ${term} のリーダーになりました。`,
     expected: '1 つのタームのリーダーは 1 つ以下です。',
@@ -82,7 +88,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     rule: 'Leader Completeness (Raft Figure 3)',
     hint: isOld
       ? `${other} がこのリクエストをコミットしたのは、それがログに入ったタームより後のタームです。その後のタームのエントリは、過半数にありましたか（§5.4.2、Figure 8）。あったなら、${node} はなぜ票を得られましたか（§5.4.1）。`
-      : `このリクエストを持つノードは、なぜ ${node} に投票しましたか。投票するノードは、まず最後のエントリのタームを比べ、それが同じときだけ長さを比べていますか（§5.4.1）。候補者は、自分のタームの賛成票だけを数えていますか。`,
+      : `このリクエストを持つノードは、${node} に投票しましたか。投票するノードは、まず最後のエントリのタームを比べ、それが同じときだけ長さを比べていますか（§5.4.1）。候補者は、自分のタームの賛成票だけを数えていますか。`,
   }),
   'wrong-reply': ({ node, request, seq, reply }) => ({
     found: `${node} は ${request} に \`${reply}\` と答えました。`,
@@ -165,10 +171,15 @@ export const mistakes: MistakesTranslation<typeof en> = {
       commit: `${node} はこのリクエストをコミットしています。繰り返されたリクエストの場合も、エントリを適用して送信元に返信していますか。`,
     }[reached],
   }),
+  'no-reply': ({ node, request, ms }) => ({
+    found: `フォロワー ${node} は ${request} を受け取りましたが、障害なく ${ms / 1000} 秒たっても、クライアントに返信がありません。`,
+    expected: 'リクエストの `seq` を付けて、`NotLeader` か応答を返します。',
+    hint: 'フォロワーは、リクエストに返信していますか。リクエストを転送する場合、応答はクライアントのアドレスに届きますか。',
+  }),
   'stays-behind': ({ node, leader, ms, count, all, hasAll, loss }) => ({
     found: `リーダー ${leader} のもとで障害なく ${ms / 1000} 秒たっても、${node} がコミットしたリクエストは ${all} 個のうち ${count} 個です。`,
     expected:
-      '動いているすべてのノードが、すべてのコミットを知ります。遅れたフォロワーは、ハートビートごとに 1 エントリ以上追いつきます。',
+      '動いているすべてのノードが、すべてのコミットを知ります。リーダーはハートビートごとに、1 エントリ以上戻るか進みます。',
     rule: 'Raft §5.3',
     hint: hasAll
       ? `${node} のログには、これらのリクエストがすべてあります。エントリのないハートビートでも、コミットインデックスは上がりますか。`
