@@ -68,11 +68,11 @@ export function taskLink(stage: Stage, step?: Step): string {
 const showsLinks = (): boolean =>
   !isPlain() && process.env.TERM_PROGRAM !== 'vscode' && !['dumb', 'linux'].includes(process.env.TERM ?? '');
 
-/** Formats the Markdown that steps use: paragraphs, lists and code blocks. */
+/** Formats the Markdown that steps use: paragraphs, lists, tables and code blocks. */
 export function markdownLines(markdown: string): string[] {
   const parts = markdown.replaceAll(/^<!--.*-->$/gm, '').split(/^```.*$/m);
   const blocks = parts.flatMap((part, index) =>
-    index % 2 === 1 ? [codeLines(part)] : part.split(/\n\n+/).map(proseLines),
+    index % 2 === 1 ? [codeLines(part)] : part.split(/\n\n+/).map(paragraphLines),
   );
   return blocks.filter((lines) => lines.length > 0).flatMap((lines, index) => (index > 0 ? ['', ...lines] : lines));
 }
@@ -84,18 +84,30 @@ const codeLines = (code: string): string[] =>
     .split('\n')
     .map((line) => colorize('cyan', `    ${line}`));
 
-function proseLines(paragraph: string): string[] {
-  if (paragraph.trim() === '') return [];
-  return paragraph
-    .trim()
+function paragraphLines(paragraph: string): string[] {
+  const text = removeMarkup(paragraph.trim());
+  if (text === '') return [];
+  return text.startsWith('|') ? tableLines(text) : proseLines(text);
+}
+
+const removeMarkup = (text: string): string =>
+  text
     .replace(/\[(.*)\]\(.*break-raft\.md#.*\)$/, (_, title: string) =>
       t('step-puzzle', { title, command: weekendCommand() }),
     )
     .replace(/\[([^\]]*)\]\([./]*(docs\/book\/\w+\/typescript\.md)\)/, '$1 ($2)')
-    .replaceAll(/(`[^`]*`)|\[([^\]]*)\]\([^)]*\)|\*/g, (_, code?: string, label?: string) => code ?? label ?? '')
-    .split(/\n(?=- |\d\. )/)
-    .flatMap((item) => {
-      const marker = /^(- |\d\. )?/.exec(item)?.[0] ?? '';
-      return wrapText(item.slice(marker.length), `  ${marker}`);
-    });
+    .replaceAll(/(`[^`]*`)|\[([^\]]*)\]\([^)]*\)|\*/g, (_, code?: string, label?: string) => code ?? label ?? '');
+
+const proseLines = (text: string): string[] =>
+  text.split(/\n(?=- |\d\. )/).flatMap((item) => {
+    const marker = /^(- |\d\. )?/.exec(item)?.[0] ?? '';
+    return wrapText(item.slice(marker.length), `  ${marker}`);
+  });
+
+/** Formats each row as an item of a list, because columns of sentences do not fit into a terminal. */
+function tableLines(table: string): string[] {
+  const [headings = [], , ...rows] = table.split('\n').map((row) => row.slice(1, -1).trim().split(' | '));
+  return rows.flatMap((cells) =>
+    cells.flatMap((cell, i) => (i === 0 ? wrapText(cell, '  - ') : wrapText(`${headings[i]}: ${cell}`, '    '))),
+  );
 }
