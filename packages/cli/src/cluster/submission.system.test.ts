@@ -2,7 +2,7 @@
 // @module-tag release
 
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { writeZip } from '@weekend/class-grader/write-zip';
 import { parseYaml } from '@weekend/cluster/compose/document';
@@ -83,6 +83,17 @@ test('a replaced archive counts as other files, and `status` claims no change fo
   await cluster(...up, '--trust', `--lineup=reference,election=${election}`);
   rmSync(election);
   expect(await say('status')).not.toContain('has changed');
+});
+
+test('a module that a download has renamed is no change, and `start` names a later edit', async () => {
+  const { ada, cluster, election, readLog, say, up } = await startWithFolder();
+  renameSync(join(ada, 'rules.ts'), join(ada, 'rules-1.ts'));
+  expect(await say(...up, '--trust', `--lineup=reference,election=${election}`)).not.toContain('has changed');
+  expect(await readLog()).toContain('first rules');
+
+  writeFileSync(election, `${read(election)}// An edit.\n`);
+  await cluster('kill', 'n1');
+  expect(await say('start', 'n1')).toMatch(changed);
 });
 
 test('with --trust, the nodes keep running the submission’s first files, and newer ones need --trust again', async () => {
