@@ -64,16 +64,16 @@ test('of two first runs at once, the second one finds the file of the first', as
 test.for([false, true])('a read-only clone writes elsewhere, one run at a time (it has .weekend: %s)', (wasUsed) => {
   const [clone, folder] = [copyRepository(), temporaryFolder()];
   if (wasUsed) mkdirSync(join(clone, '.weekend'), { mode: 0o555 });
-  chmodSync(folder, 0o777);
   chmodSync(clone, 0o555);
   onTestFinished(() => chmodSync(clone, 0o755));
-  // The user root can write to each folder, so the script becomes another user.
   const script = `const { generate } = await import('@weekend/cluster/compose/generate');
-    if (process.getuid() === 0) process.setuid(65534);
     const runs = process.argv.slice(1).map((file, i) => generate([String(3 + i), '-o', file]));
     for (const { reason } of await Promise.allSettled(runs)) console.log(reason?.message ?? 'written');`;
   const files = [folder, folder, clone, join(folder, 'missing')].map((each) => join(each, 'docker-compose.yml'));
-  const { stdout } = spawnSync(process.execPath, ['--input-type=module', '-e', script, ...files], { cwd: clone });
+  // The user root can write to each folder, so it gives up that right. Another user could not enter a private temporary folder.
+  const withoutOverride = process.getuid?.() === 0 ? ['setpriv', '--bounding-set=-dac_override'] : [];
+  const [program = '', ...args] = [...withoutOverride, process.execPath, '--input-type=module', '-e', script, ...files];
+  const { stdout } = spawnSync(program, args, { cwd: clone });
   expect(String(stdout)).toMatch(/^written\n.*already exists.*permission.*folder does not exist/s);
   readProject(folder);
 });
