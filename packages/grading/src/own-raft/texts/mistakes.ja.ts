@@ -105,7 +105,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       : `このリクエストは ${node} のログにありません。クライアントがそのインデックスを待っている間に、別のリーダーのエントリに置き換えられましたか。それとも、繰り返されたリクエストと取り違えていますか。`,
   }),
   'applied-twice': ({ node, request, value, write }) => ({
-    found: `${node} は ${request} に ${value} と答えました。これは、${write} が 2 回反映されたときの値です。`,
+    found: `${node} は ${request} に ${value} と答えました。これは、${write} などの繰り返された書き込みが、もう一度反映されたときの値です。`,
     expected: '書き込みは、ログに 2 回あっても 1 回だけ反映されます。',
     rule: 'Raft §8',
     hint: 'エントリを適用するとき、ノードは、このリクエストや同じクライアントの後のリクエストを適用済みだと、どうやって知りますか。',
@@ -171,6 +171,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
       commit: `${node} はこのリクエストをコミットしています。繰り返されたリクエストの場合も、エントリを適用して送信元に返信していますか。`,
     }[reached],
   }),
+  'no-second-answer': ({ node, ms, request }) => ({
+    found: `${request} は応答済みです。その後クライアントが ${ms / 1000} 秒の間再送しましたが、リーダー ${node} は 1 秒以内に答えませんでした。`,
+    expected: '最初の応答は失われることがあるので、もう一度応答します。',
+    hint: 'リーダーは、適用済みのリクエストに何を返信しますか。',
+  }),
   'no-reply': ({ node, request, ms }) => ({
     found: `フォロワー ${node} は ${request} を受け取りましたが、障害なく ${ms / 1000} 秒たっても、クライアントに返信がありません。`,
     expected: 'リクエストの `seq` を付けて、`NotLeader` か応答を返します。',
@@ -179,7 +184,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
   'stays-behind': ({ node, leader, ms, count, all, hasAll, loss }) => ({
     found: `リーダー ${leader} のもとで障害なく ${ms / 1000} 秒たっても、${node} がコミットしたリクエストは ${all} 個のうち ${count} 個です。`,
     expected:
-      '動いているすべてのノードが、すべてのコミットを知ります。リーダーはハートビートごとに、1 エントリ以上戻るか進みます。',
+      '動いているすべてのノードが、すべてのコミットを知ります。遅れたフォロワーに対して、リーダーはハートビートごとに 1 エントリ以上戻るか進みます。',
     rule: 'Raft §5.3',
     hint: hasAll
       ? `${node} のログには、これらのリクエストがすべてあります。エントリのないハートビートでも、コミットインデックスは上がりますか。`
