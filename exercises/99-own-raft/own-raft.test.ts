@@ -4,6 +4,8 @@ import { simulate } from '@weekend/simulator';
 import { expect, test } from 'vitest';
 import { ownRaft } from './own-raft.ts';
 
+console.info('Examples give no points. The graded tests are in graded.test.ts.');
+
 test('three nodes elect one leader', ({ skip }) => {
   const sim = simulate({ seed: 1, nodes: { n1: ownRaft, n2: ownRaft, n3: ownRaft } });
   sim.run({ until: 5_000 });
