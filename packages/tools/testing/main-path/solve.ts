@@ -16,6 +16,8 @@ export function solveMainPath(stage: Stage): string {
   const simpler = join(dirname(file), 'main-path.ts');
   if (existsSync(simpler)) return readFileSync(simpler, 'utf8');
   const reference = readFileSync(file, 'utf8');
+  // Such a reference has no marks for a stub, and no function that goes further.
+  if (stage.hasOwnDesign) return reference;
   const unwritten = replaceWithStubs(reference, file, furtherHandlers(stage));
   return removeUnused(withoutComments(unwritten));
 }
