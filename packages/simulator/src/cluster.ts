@@ -107,8 +107,10 @@ export class Cluster<S extends Shape> {
     this.turns++;
     const turn = new Turn<S>(millis(node.clock.at(this.#timeline.now)), node.draw);
     const firstCall = nextCallNumber();
+    // The receiver may change its message. A repetition of the packet, and `afterTurn`, need the message that was sent.
+    const ownCall = call.kind === 'message' ? { ...call, message: copyPlainData(call.message) } : call;
     try {
-      const state = runHandler(node.protocol, node.state, call, turn);
+      const state = runHandler(node.protocol, node.state, ownCall, turn);
       this.#checkReceivers(node, turn);
       if (!this.#save(node, turn)) return;
       node.state = state;
