@@ -26,7 +26,7 @@ export const defaultIsolatedLimits: IsolatedLimits = {
   heapMb: defaultLimits.heapMb,
   memoryMb: 2 * defaultLimits.heapMb,
   handlerMs: defaultLimits.timeMs,
-  timeMs: 2 * totalMsOf(defaultLimits),
+  timeMs: 6 * totalMsOf(defaultLimits),
   judgeMs: 60_000,
   wallMs: 3_600_000,
   asleepMs: 10_000,
