@@ -1,4 +1,4 @@
-/** Helpers for the mutants: the reference with one rule changed. */
+/** Helpers for the mutants: the reference or a variant with one rule changed. */
 import { type Address, withChanges } from '@weekend/protocol';
 import { type Functions, ownRaft as reference } from './own-raft.ts';
 

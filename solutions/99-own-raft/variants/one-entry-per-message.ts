@@ -178,8 +178,10 @@ function commitUpTo(node: Node, index: number, world: World<Types>): void {
 }
 
 function execute(store: Node['store'], request: Request): Reply {
-  const { seq, key } = request;
-  if (request.op === 'get') return { kind: 'Value', seq, value: store[key] ?? null };
-  store[key] = (request.op === 'append' ? (store[key] ?? '') : '') + request.value;
+  const { seq } = request;
+  const key = JSON.stringify(request.key);
+  const value = store[key] ?? null;
+  if (request.op === 'get') return { kind: 'Value', seq, value };
+  store[key] = (request.op === 'append' ? (value ?? '') : '') + request.value;
   return { kind: 'Done', seq };
 }

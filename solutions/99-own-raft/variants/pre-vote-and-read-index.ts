@@ -1,6 +1,6 @@
 /**
  * Has the extensions of Ongaro's dissertation: Pre-Vote (§9.6), a leader that steps down without a majority (§6.2), a no-op, and reads
- * that bypass the log (§6.4). The leader sends entries without waiting for replies, and goes back a whole term after a refusal.
+ * that bypass the log (§6.4). The leader sends up to 24 entries without waiting for replies, and goes back a whole term after a refusal.
  * When it steps down, it replies `NotLeader` to writes that may still be committed.
  */
 import type { Address, Protocol, World } from '@weekend/protocol';
@@ -41,6 +41,7 @@ type Types = { State: Node; Message: Request | Reply | PeerMessage; Timer: 'time
 type Of<Kind> = Extract<PeerMessage, { kind: Kind }>;
 
 const minTimeout = 500;
+const maxEntries = 24;
 
 export const ownRaft: Protocol<Types> & { inspect(node: Node): View } = {
   start(me, peers, { term = 0, vote = null, log = [] }, world) {
@@ -173,9 +174,9 @@ function broadcast(node: Node, world: World<Types>): void {
 function replicate(node: Node, peer: Progress, world: World<Types>): void {
   const { term, commit, round } = node;
   const prev = peer.sent;
-  const entries = node.log.slice(prev);
+  const entries = node.log.slice(prev, prev + maxEntries);
   world.send(peer.address, { kind: 'Append', term, prev, prevTerm: termAt(node, prev), entries, commit, round });
-  peer.sent = node.log.length;
+  peer.sent = prev + entries.length;
 }
 
 function onAppend(node: Node, from: Address, message: Of<'Append'>, world: World<Types>): void {
@@ -204,8 +205,11 @@ function onAck(node: Node, from: Address, { round, isMatch, index }: Of<'Ack'>, 
   if (!peer) return;
   peer.isActive = true;
   peer.round = Math.max(peer.round, round);
-  if (isMatch) peer.match = Math.max(peer.match, index);
-  else if (index < peer.sent && peer.match < peer.sent) {
+  if (isMatch && index > peer.match) {
+    peer.match = index;
+    peer.sent = Math.max(peer.sent, index);
+    if (peer.sent < node.log.length) replicate(node, peer, world);
+  } else if (!isMatch && index < peer.sent && peer.match < peer.sent) {
     peer.sent = Math.max(index, peer.match);
     replicate(node, peer, world);
   }
@@ -218,16 +222,18 @@ function onAck(node: Node, from: Address, { round, isMatch, index }: Of<'Ack'>, 
 /** Answers each read for which a majority has confirmed this leader after the read arrived. */
 function answerReads(node: Node, world: World<Types>): void {
   const confirmed = node.reads.filter((read) => hasQuorum(node, ({ round }) => round >= read.round));
-  for (const { to, seq, key } of confirmed) world.send(to, { kind: 'Value', seq, value: node.store[key] ?? null });
+  for (const { to, seq, key } of confirmed) world.send(to, { kind: 'Value', seq, value: read(node, key) });
   node.reads = node.reads.slice(confirmed.length);
 }
 
-function commitUpTo(node: Node, index: number, world: World<Types>): void {
+const read = ({ store }: Node, key: string): string | null => store[`/${key}`] ?? null;
+
+export function commitUpTo(node: Node, index: number, world: World<Types>): void {
   while (node.commit < index) {
     const write = node.log[node.commit++]?.write;
     if (write && write.seq > (node.seqs[write.client] ?? 0)) {
       node.seqs[write.client] = write.seq;
-      node.store[write.key] = (write.op === 'append' ? (node.store[write.key] ?? '') : '') + write.value;
+      node.store[`/${write.key}`] = (write.op === 'append' ? (read(node, write.key) ?? '') : '') + write.value;
     }
     const waiting = node.writes[0]?.index === node.commit && node.writes.shift();
     if (waiting) world.send(waiting.to, { kind: 'Done', seq: waiting.seq });

@@ -108,7 +108,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     found: `${node} は ${request} に ${value} と答えました。これは、${write} などの繰り返された書き込みが、もう一度反映されたときの値です。`,
     expected: '書き込みは、ログに 2 回あっても 1 回だけ反映されます。',
     rule: 'Raft §8',
-    hint: 'エントリを適用するとき、ノードは、このリクエストや同じクライアントの後のリクエストを適用済みだと、どうやって知りますか。',
+    hint: 'エントリを適用するとき、ノードは、このリクエストや同じ `client` の後のリクエストを適用済みだと、どうやって知りますか。`from` のアドレスは、試行のたびに変わります。',
   }),
   'wrong-value': ({ node, request, value, newest }) => ({
     found: `${node} は ${request} に ${value} と答えましたが、コミット済みの書き込みでは、このキーはその値になりません。`,
@@ -125,6 +125,16 @@ export const mistakes: MistakesTranslation<typeof en> = {
       'not-committed': `${node} は最新のリーダーですが、この書き込みがコミット済みだとまだ知りません。get に答える前に、自分のタームでのコミットを待っていますか。`,
       'not-applied': `${node} はこの書き込みをコミットしています。値を読んだとき、書き込みは適用済みでしたか。繰り返されたリクエストとして飛ばしていませんか。これは別のリクエストへの返信ではありませんか。`,
     }[cause],
+  }),
+  'empty-value': ({ node, request, write }) => ({
+    found: `${node} は ${write} をコミットしているのに、${request} に null と答えました。`,
+    expected: '空の文字列です。null になるのは、存在しないキーだけです。',
+    hint: '`||` や `if (value)` を使っていませんか。そこでは、空の文字列は偽になります。',
+  }),
+  'inherited-key': () => ({
+    found: '存在しないキー `constructor` の get が、null を返しません。',
+    expected: 'ほかの存在しないキーと同じく、null です。',
+    hint: 'どの `{}` も、`constructor` などのプロパティを継承しています。`Object.hasOwn` を使うか、キーに接頭辞を付けてください。',
   }),
   'no-leader': ({ ms, nodes, cause }) => ({
     found: `障害のない ${ms / 1000} 秒の間に、${nodes} は、交代しないリーダーを決められませんでした。`,
@@ -158,6 +168,12 @@ export const mistakes: MistakesTranslation<typeof en> = {
           ? 'リーダーは、すべてのピアに十分な頻度でハートビートを送っていますか。タイマーは 1 回しか切れません。セットし直していますか。'
           : 'ハートビートを受け取ったら、同じタームの候補者でも、選挙タイマーをセットし直していますか。',
   }),
+  'no-heartbeat': ({ node, leader, silence }) => ({
+    found: `リーダー ${leader} が ${silence} ms の間 ${node} に何も送らず、${node} が選挙を始めました。`,
+    expected: `返信しないフォロワーも含めて、どのフォロワーにも ${limits.maxHeartbeat} ms 以下の間隔でメッセージを送ります。`,
+    rule: 'Raft §5.2',
+    hint: 'ハートビートは、返信のないフォロワーを飛ばしていませんか。リクエストを全フォロワーには送らないのに、そのたびにタイマーをセットし直していませんか。',
+  }),
   'no-answer': ({ node, ms, request, reached, loss }) => ({
     found: `${node} は障害のない ${ms / 1000} 秒の間リーダーでしたが、どの試行にも 1 秒以内に答えませんでした。最後の試行は ${request} です。`,
     expected: '過半数が動いていて互いにつながっているので、応答を返します。',
@@ -176,21 +192,28 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: '最初の応答は失われることがあるので、もう一度応答します。',
     hint: 'リーダーは、適用済みのリクエストに何を返信しますか。',
   }),
+  'old-address': ({ node, request }) => ({
+    found: `リーダー ${node} は ${request} を受け取りましたが、応答は、そのクライアントの以前のアドレスに送られました。`,
+    expected: 'クライアントのアドレスは試行のたびに変わるので、応答は `from` に送ります。',
+    hint: 'クライアントのアドレスを覚えておく場合、繰り返されたものも含めて、どのリクエストでもそれを更新していますか。',
+  }),
   'no-reply': ({ node, request, ms }) => ({
     found: `フォロワー ${node} は ${request} を受け取りましたが、障害なく ${ms / 1000} 秒たっても、クライアントに返信がありません。`,
     expected: 'リクエストの `seq` を付けて、`NotLeader` か応答を返します。',
     hint: 'フォロワーは、リクエストに返信していますか。リクエストを転送する場合、応答はクライアントのアドレスに届きますか。',
   }),
-  'stays-behind': ({ node, leader, ms, count, all, hasAll, loss }) => ({
+  'stays-behind': ({ node, leader, ms, count, all, hasAll, isAhead, loss }) => ({
     found: `リーダー ${leader} のもとで障害なく ${ms / 1000} 秒たっても、${node} がコミットしたリクエストは ${all} 個のうち ${count} 個です。`,
     expected:
       '動いているすべてのノードが、すべてのコミットを知ります。遅れたフォロワーに対して、リーダーはハートビートごとに 1 エントリ以上戻るか進みます。',
     rule: 'Raft §5.3',
-    hint: hasAll
-      ? `${node} のログには、これらのリクエストがすべてあります。エントリのないハートビートでも、コミットインデックスは上がりますか。`
-      : loss
-        ? lossHint(loss)
-        : `${node} のログには、これらのリクエストがそろっていません。リーダーは、断られたら前に戻り、失われたエントリを再送していますか。フォロワーは、食い違うエントリを置き換えていますか。`,
+    hint: isAhead
+      ? `${node} のタームは、リーダーのタームより新しくなっています。リーダーが退くように、古いタームのメッセージにも返信していますか。`
+      : hasAll
+        ? `${node} のログには、これらのリクエストがすべてあります。エントリのないハートビートでも、コミットインデックスは上がりますか。`
+        : loss
+          ? lossHint(loss)
+          : `${node} のログには、これらのリクエストがそろっていません。リーダーは、断られたら前に戻り、新しいリクエストがなくても、失われたエントリを再送していますか。フォロワーは、食い違うエントリを置き換えていますか。`,
   }),
   'endless-events': ({ isTimer, max }) => ({
     found: `ノードの${isTimer ? 'タイマー' : 'メッセージのやり取り'}が止まりません。1 秒間のハンドラー呼び出しが ${max} 回を超えました。`,

@@ -1,14 +1,17 @@
 /** Plays one random term after another: each leader gets a few requests, reaches only some nodes, and is replaced at a bad moment. */
 import type { Address } from '@weekend/protocol';
 import { reliableNetwork } from '@weekend/simulator';
-import type { Driver } from './driver.ts';
-import { requireAnswer } from './progress.ts';
+import type { Driver } from '../driver.ts';
+import { requireAnswer } from '../progress.ts';
+import * as steps from './steps.ts';
 
 export interface Faults {
   /** Whether there are clients, and nodes that restart. */
   hasLogs: boolean;
   /** Whether there are partitions, and lost, late and repeated messages. Otherwise, a node is unreachable because it has crashed. */
   hasBadNetwork: boolean;
+  /** Whether the run begins with a long common log, and loses many requests at once. */
+  isLong?: boolean;
 }
 
 const lossyNetwork = {
@@ -23,6 +26,7 @@ export function playRandomTerms(driver: Driver, terms: number, faults: Faults): 
   const { hasLogs, hasBadNetwork } = faults;
   // Each run has its own mixture, because some faults hide the effect of others.
   const rates = { rival: random.pick([0, 0.3, 0.9]), comeback: random.pick([0, 0.9]) };
+  if (faults.isLong) writeCommonLog(driver);
   const phase = disturbAfterChanges(driver, faults);
   if (hasBadNetwork && random.happens(0.5)) sim.suffer({ kind: 'network', network: lossyNetwork });
 
@@ -48,6 +52,31 @@ export function playRandomTerms(driver: Driver, terms: number, faults: Faults): 
     requireAnswer(driver, 'append');
   }
   runOnly(driver, sim.nodes);
+  if (faults.isLong) loseRequests(driver);
+}
+
+/** Sends one request after another, because a burst would test the design's number of calls. A report can leave out each of them. */
+function writeCommonLog(driver: Driver): void {
+  const { sim, clients, random } = driver;
+  const { areReused } = clients;
+  const leader = random.pick(sim.nodes);
+  steps.elect(driver, leader, sim.nodes);
+  clients.areReused = false;
+  for (let i = random.between(10, 60); i > 0; i--) steps.write(driver, leader, sim.nodes, 'put');
+  clients.areReused = areReused;
+}
+
+/** Lets a follower miss many requests of a leader that stays. */
+function loseRequests(driver: Driver): void {
+  const { sim, random } = driver;
+  requireAnswer(driver, 'append');
+  const leader = driver.leaderOf(sim.nodes) ?? random.pick(sim.nodes);
+  const follower = random.pick(sim.nodes.filter((node) => node !== leader));
+  driver.run(40);
+  sim.partition([[follower]]);
+  driver.sendBurst(leader, random.between(8, 12), 'append');
+  driver.run(random.pick([12, 35]));
+  sim.heal();
 }
 
 /** Restarts a node, or repeats its old messages, just after it has changed. A burst can cause a change, so `burstsLeft` limits them. */
@@ -68,7 +97,7 @@ function disturbAfterChanges(driver: Driver, faults: Faults): { isElecting: bool
     const old = hasBurst ? driver.arrived.filter(({ to }) => to === node) : [];
     for (let i = 0; i < Math.min(burstSize, old.length); i++) sim.duplicate(random.pick(old));
     // A node that writes to several peers restarts less often, because some leaders must stay long enough to commit.
-    if (random.happens(sends.length > 1 ? restartRate / 3 : restartRate)) restart(driver, node);
+    if (random.happens(sends.length > 1 ? restartRate / 3 : restartRate)) driver.restart(node);
   };
   return phase;
 }
@@ -104,9 +133,9 @@ function lead(
   const { sim, random, majority } = driver;
   const sendRequests = (count: number): void => {
     for (let i = 0; i < count && faults.hasLogs; i++)
-      if (driver.repeatsRequests && driver.sent.length > 0 && random.happens(0.4))
-        driver.resend(leader, random.pick(driver.sent.slice(-8)));
-      else driver.send(leader);
+      if (driver.clients.repeatsRequests && driver.clients.sent.length > 0 && random.happens(0.4))
+        driver.clients.resend(leader, random.pick(driver.clients.sent.slice(-8)));
+      else driver.clients.send(leader);
   };
   const reach = (count: number): void => {
     const group = [...new Set([leader, ...random.shuffled(side), ...sim.nodes])].slice(0, count);
@@ -126,10 +155,11 @@ function lead(
     if (faults.hasBadNetwork && random.happens(0.5)) sim.heal();
     sendRequests(random.between(1, 4));
     driver.run(random.between(20, 100));
-    if (faults.hasLogs && former) driver.send(former, 'get', 'x');
+    if (faults.hasLogs && former) driver.clients.send(former, 'get', 'x');
   }
   reach(random.between(1, majority - 1));
-  sendRequests(random.pick([1, 1, 2, 5]));
+  if (faults.isLong && random.happens(0.5)) driver.sendBurst(leader, random.between(8, 12));
+  else sendRequests(random.pick([1, 1, 2, 5]));
   driver.run(random.pick([12, 35]));
 }
 
@@ -139,15 +169,11 @@ function replaceLeader(driver: Driver, leader: Address, { hasLogs, hasBadNetwork
   const others = random.shuffled(sim.nodes.filter((node) => node !== leader));
   const side = others.slice(0, random.happens(0.6) ? majority : others.length);
   if (hasLogs && random.happens(0.1)) runOnly(driver, []);
-  if (hasLogs && random.happens(0.3)) restart(driver, leader);
+  if (hasLogs && random.happens(0.3)) driver.restart(leader);
   if (hasBadNetwork) sim.partition([side]);
   runOnly(driver, hasBadNetwork ? sim.nodes : side);
+  if (hasBadNetwork && hasLogs && random.happens(0.04)) driver.expireLeader(leader);
   return side;
-}
-
-function restart({ sim }: Driver, node: Address): void {
-  sim.crash(node);
-  sim.restart(node);
 }
 
 function runOnly({ sim }: Driver, nodes: readonly Address[]): void {

@@ -1,0 +1,41 @@
+/** A plot that is abandoned tests nothing, so each one must reach its end with most seeds, in each design. */
+import { simulate } from '@weekend/simulator';
+import { describe, expect, test } from 'vitest';
+import { ownRaft as reference } from '../../../../../solutions/99-own-raft/own-raft.ts';
+import { ownRaft as slow } from '../../../../../solutions/99-own-raft/variants/forwards-at-the-limits.ts';
+import { ownRaft as ticks } from '../../../../../solutions/99-own-raft/variants/one-entry-per-message.ts';
+import { ownRaft as preVote } from '../../../../../solutions/99-own-raft/variants/pre-vote-and-read-index.ts';
+import { Driver, RunAbandoned } from '../driver.ts';
+import type { AnyRaft } from '../read-view.ts';
+import { playLateCandidate } from './late-candidate.ts';
+import { playFigure8, repairTail } from './long-logs.ts';
+import { playOldMessages } from './old-messages.ts';
+import { playRandomTerms } from './random-terms.ts';
+import { playSecondTerm } from './second-term.ts';
+
+const plots: [string, number[], (driver: Driver) => void][] = [
+  ['a second term', [3, 4, 5], playSecondTerm],
+  ['a late candidate', [3, 4, 5], playLateCandidate],
+  ['old messages', [3, 4, 5], playOldMessages],
+  ['Figure 8', [3], (driver) => playFigure8(driver, 70)],
+  ['a repaired tail', [3], (driver) => repairTail(driver, 70)],
+  [
+    'long random terms',
+    [3, 4, 5],
+    (driver) => playRandomTerms(driver, 4, { hasLogs: true, hasBadNetwork: true, isLong: true }),
+  ],
+];
+
+describe.each(Object.entries({ reference, slow, ticks, preVote }))('with the design %s', (_name, design) => {
+  test.for(plots)('%s reaches its end in 27 of 30 runs', ([, sizes, play]) => {
+    const causes: string[] = [];
+    for (let seed = 0; seed < 30; seed++)
+      try {
+        play(new Driver(design as unknown as AnyRaft, seed, sizes[seed % sizes.length] ?? 3, simulate));
+      } catch (error) {
+        if (!(error instanceof RunAbandoned)) throw error;
+        causes.push(error.message);
+      }
+    expect(causes.length, causes.join('; ')).toBeLessThanOrEqual(3);
+  });
+});
