@@ -74,6 +74,8 @@ test('Blackboard’s state of a new attempt does not hide the earlier grade', as
     'Needs Grading(EX)',
     'EX',
     'Needs Grading',
+    'Ready to Post(35.00)',
+    'Ready to Post(EX)',
   ];
   for (const i of cells.keys()) write(`class/Raft_u${i}_attempt_2026-12-01-10-00-00_election.ts`, solution(1));
   const head =
@@ -82,10 +84,10 @@ test('Blackboard’s state of a new attempt does not hide the earlier grade', as
 
   const { grades, text } = await run({ roster });
   expect(grades).toEqual(['10']);
-  expect(text.match(/(?<=keeps )\S+/g)).toEqual(['5', '6.5', '7', 'EX', 'EX']);
+  expect(text.match(/(?<=keeps )\S+/g)).toEqual(['5', '6.5', '7', 'EX', 'EX', '35', 'EX']);
   const replaced = await run({ replaceGrades: true });
-  expect(replaced.grades).toEqual(['10', '10', '10', '10']);
-  expect(replaced.text.match(/(?<=keeps )\S+/g)).toEqual(['EX', 'EX']);
+  expect(replaced.grades).toEqual(['10', '10', '10', '10', '10']);
+  expect(replaced.text.match(/(?<=keeps )\S+/g)).toEqual(['EX', 'EX', 'EX']);
 });
 
 test('results of release 0.25.0 with a deduction open, and their uploaded grade stays', async () => {
