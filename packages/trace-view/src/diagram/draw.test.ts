@@ -160,3 +160,18 @@ test('backticks mark code, and the code stays text', () => {
   const html = drawLayout(layOut(secondVote, {}), { language: 'en', verdict: 'Expected: `<b>`' });
   expect(html).toContain('Expected: <code>&lt;b&gt;</code>');
 });
+
+test('an own design has the short notation of its report, and a long note names its node', () => {
+  const entries = [{ term: 1, request: { kind: 'Request', client: 1, seq: 1, op: 'append', key: 'x', value: 'a' } }];
+  const state = { log: entries, leader: 'n1', role: 'follower', timeout: 300 };
+  const trace = traceOf(
+    boot('n1', {} as never),
+    boot('n2', {} as never),
+    deliver(1, 'n1', 'n2', { kind: 'Add', entries }, state),
+    deliver(2, 'n1', 'n2', { kind: 'Add', entries: [] }, { ...state, timeout: 200 }),
+  );
+  const html = drawLayout(layOut(trace, { isAnyProtocol: true }), { language: 'en' });
+  expect(html).toContain('Add entries=[{term=1 x+=a}]');
+  expect(html).toMatch(/<b>n2: <\/b>[^<]*log=/);
+  expect(html).toMatch(/<b class="lanes-owner">n2: <\/b>timeout=200/);
+});

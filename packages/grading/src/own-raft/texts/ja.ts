@@ -78,10 +78,13 @@ export const ja: Translation<typeof en> = {
     'own-outdated': '{event}。{from} が送ったのはターム {sent} で、{node} はターム {term} にいます',
     'own-view': '{event}。その後の {node}：`{view}`',
     'own-fields': '{event}。状態の変化：`{fields}`',
+    'own-firings': '{event}（その前の {count} 回は省略）',
     'own-clock': '{node} の時計が {ms} ms 先に飛ぶ',
     'own-more': '… 同じ種類のメッセージがあと {count} 個',
     'own-selection': '… 長い実行のうち、種類ごとに最後のイベントだけを表示します',
     'own-last-view': '終了時の {node}：`{view}`',
+    'own-timers': '{event}。動いているタイマー：{timers}',
+    'own-no-timer': '{event}。{node} には、動いているタイマーがありません',
     'own-down': '終了時、{node} は停止しています',
   },
 };

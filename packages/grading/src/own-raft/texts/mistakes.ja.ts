@@ -136,7 +136,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'ほかの存在しないキーと同じく、null です。',
     hint: 'どの `{}` も、`constructor` などのプロパティを継承しています。`Object.hasOwn` を使うか、キーに接頭辞を付けてください。',
   }),
-  'no-leader': ({ ms, nodes, cause }) => ({
+  'no-leader': ({ node, ms, nodes, cause, hasNoTimer }) => ({
     found: `障害のない ${ms / 1000} 秒の間に、${nodes} は、交代しないリーダーを決められませんでした。`,
     expected: 'リーダーが 1 つ決まり、動いているすべてのノードがそのタームを知っています。',
     rule: 'Raft §5.2',
@@ -147,6 +147,9 @@ export const mistakes: MistakesTranslation<typeof en> = {
         '選挙に負けた後も含めて、どの役割でもタイマーが動いていますか。新しいタームでは、また投票できますか。候補者は自分の票を数えていますか。',
       logs: '最も新しいログを持つノードには、そのログのほうが短くても、動いているすべてのノードが投票しますか（§5.4.1）。そのノードの選挙タイマーは、まだ動いていますか。新しいリーダーはハートビートを送っていますか。',
     }[cause],
+    ...(hasNoTimer && {
+      hint: `${node} には動いているタイマーがないので、タイムアウトで選挙を始められません。タイマーは 1 回しか切れません。\`start\`、選挙を始めるとき、リーダーでなくなるときに、セットしていますか。`,
+    }),
   }),
   'timeout-limit': ({ min, max }) => ({
     found: `クラスターに、交代しないリーダーがいません。メッセージなしで 40 回起動したところ、ノードは ${min}〜${max} ms 後に最初の選挙を始めました。`,
@@ -166,7 +169,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
         ? '当選した後も、選挙タイマーが選挙を始めていませんか。'
         : silence > limits.maxHeartbeat + 10
           ? 'リーダーは、すべてのピアに十分な頻度でハートビートを送っていますか。タイマーは 1 回しか切れません。セットし直していますか。'
-          : 'ハートビートを受け取ったら、同じタームの候補者でも、選挙タイマーをセットし直していますか。',
+          : 'リーダーからメッセージを受け取ったら、そのエントリを断る場合でも、同じタームの候補者でも、選挙タイマーをセットし直していますか。',
   }),
   'no-heartbeat': ({ node, leader, silence }) => ({
     found: `リーダー ${leader} が ${silence} ms の間 ${node} に何も送らず、${node} が選挙を始めました。`,
