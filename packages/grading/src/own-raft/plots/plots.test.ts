@@ -2,16 +2,19 @@
 import { simulate } from '@weekend/simulator';
 import { describe, expect, test } from 'vitest';
 import { ownRaft as reference } from '../../../../../solutions/99-own-raft/own-raft.ts';
+import { ownRaft as snapshots } from '../../../../../solutions/99-own-raft/variants/compacts-its-log.ts';
 import { ownRaft as slow } from '../../../../../solutions/99-own-raft/variants/forwards-at-the-limits.ts';
 import { ownRaft as ticks } from '../../../../../solutions/99-own-raft/variants/one-entry-per-message.ts';
 import { ownRaft as preVote } from '../../../../../solutions/99-own-raft/variants/pre-vote-and-read-index.ts';
 import { Driver, RunAbandoned } from '../driver.ts';
 import type { AnyRaft } from '../read-view.ts';
 import { playLateCandidate } from './late-candidate.ts';
+import { delayMessages } from './late-snapshots.ts';
 import { playFigure8, repairTail } from './long-logs.ts';
 import { playOldMessages } from './old-messages.ts';
 import { playRandomTerms } from './random-terms.ts';
 import { playSecondTerm } from './second-term.ts';
+import { disturbTransfer } from './transfers.ts';
 
 const plots: [string, number[], (driver: Driver) => void][] = [
   ['a second term', [3, 4, 5], playSecondTerm],
@@ -26,16 +29,23 @@ const plots: [string, number[], (driver: Driver) => void][] = [
   ],
 ];
 
+function expectEnds(design: object, sizes: number[], play: (driver: Driver) => void): void {
+  const causes: string[] = [];
+  for (let seed = 0; seed < 30; seed++)
+    try {
+      play(new Driver(design as AnyRaft, seed, sizes[seed % sizes.length] ?? 3, simulate));
+    } catch (error) {
+      if (!(error instanceof RunAbandoned)) throw error;
+      causes.push(error.message);
+    }
+  expect(causes.length, causes.join('; ')).toBeLessThanOrEqual(3);
+}
+
 describe.each(Object.entries({ reference, slow, ticks, preVote }))('with the design %s', (_name, design) => {
-  test.for(plots)('%s reaches its end in 27 of 30 runs', ([, sizes, play]) => {
-    const causes: string[] = [];
-    for (let seed = 0; seed < 30; seed++)
-      try {
-        play(new Driver(design as unknown as AnyRaft, seed, sizes[seed % sizes.length] ?? 3, simulate));
-      } catch (error) {
-        if (!(error instanceof RunAbandoned)) throw error;
-        causes.push(error.message);
-      }
-    expect(causes.length, causes.join('; ')).toBeLessThanOrEqual(3);
-  });
+  test.for(plots)('%s: 27 of 30 runs reach their end', ([, sizes, play]) => expectEnds(design, sizes, play));
+});
+
+test('with snapshots, 27 of 30 runs of each plot reach their end', () => {
+  expectEnds(snapshots, [3], disturbTransfer);
+  for (const plan of [2, 3, 4, 5]) expectEnds(snapshots, [3, 4, 5], (driver) => delayMessages(driver, plan));
 });

@@ -12,6 +12,8 @@ export interface Faults {
   hasBadNetwork: boolean;
   /** Whether the run begins with a long common log, and loses many requests at once. */
   isLong?: boolean;
+  /** The chance that a node gets `Compact` after an event. */
+  compactRate?: number;
 }
 
 const lossyNetwork = {
@@ -85,8 +87,12 @@ function disturbAfterChanges(driver: Driver, faults: Faults): { isElecting: bool
   const restartRate = faults.hasLogs ? random.pick([0, 0, 0.1, 0.5]) : 0;
   const burstSize = faults.hasBadNetwork ? random.pick([0, 0, 4, 12]) : 0;
   const phase = { isElecting: true, burstsLeft: 0 };
+  const mayCompact = (node: Address): void => {
+    if (faults.compactRate && random.happens(faults.compactRate)) driver.compact(node);
+  };
   const summaries = new Map<Address, string>();
   driver.afterTurn = (node, { sends }) => {
+    mayCompact(node);
     const { term, isLeader, log } = driver.view(node);
     const summary = `${term} ${isLeader} ${log.length}`;
     // A vote can leave the View as it is, so each message counts during an election.

@@ -5,6 +5,10 @@ import { type Driver, RunAbandoned } from '../driver.ts';
 
 /** Separates `side` from the other nodes, and makes `node` its leader. */
 export function elect(driver: Driver, node: Address, side: readonly Address[]): void {
+  if (!tryElect(driver, node, side)) throw new RunAbandoned('The node has not won the election');
+}
+
+export function tryElect(driver: Driver, node: Address, side: readonly Address[]): boolean {
   const { sim } = driver;
   const hasWon = (): boolean => driver.leaderOf(side) === node;
   const voters = side.filter((each) => each !== node);
@@ -16,7 +20,7 @@ export function elect(driver: Driver, node: Address, side: readonly Address[]): 
     driver.expireTimeout(node);
     driver.run(45, hasWon);
   }
-  if (!hasWon()) throw new RunAbandoned('The node has not won the election');
+  return hasWon();
 }
 
 /** Separates `side` from the other nodes, and waits until the leader has answered a write, and all of `side` stores it. */

@@ -2,6 +2,7 @@
 import type { Translation } from '../../texts/texts.ts';
 import type { en } from './en.ts';
 import { mistakes } from './mistakes.ja.ts';
+import { withSnapshotHints } from './snapshot-hints.ts';
 
 export const ja: Translation<typeof en> = {
   title: '自分で作る Raft',
@@ -69,8 +70,17 @@ export const ja: Translation<typeof en> = {
         '新しいエントリはすぐに送ります。次のメッセージは、まだエントリが必要なフォロワーにだけ送ります。',
       ],
     },
+    compacts: {
+      title: 'スナップショットでログを短く保つ',
+      rule: 'Raft §7',
+      hints: [
+        'ノードは、削除したエントリから、キーの値のほかに何を知っていましたか。',
+        '投票と整合性チェックには、最後に削除したエントリが必要です。スナップショットも、ほかのメッセージと同じく、遅れたり重複したりします。',
+        'コードを Figure 13 と比べてください。次に、ログの長さやログの中の位置を使う所をすべて確かめてください。',
+      ],
+    },
   },
-  mistakes,
+  mistakes: withSnapshotHints(mistakes, 'ja'),
   events: {
     'own-receives': '{node} が {from} から `{text}` を受信',
     'own-reply': '{from} が {to} に `{text}` を返信',

@@ -234,4 +234,21 @@ export const mistakes: MistakesTranslation<typeof en> = {
         ? '新しいエントリやその応答が、タイマーを待っていませんか。'
         : 'フォロワーに何も新しいことを伝えないメッセージはどれですか。リーダーは、どのくらいの頻度でハートビートを送りますか。',
   }),
+  'wrong-compacted': ({ node, value, count }) => ({
+    found: `${node} は \`compacted=${value}\` です。これまでにノードの \`committed\` に入ったリクエストは ${count} 個です。`,
+    expected:
+      '削除したリクエストの数で、最初は 0 です。スナップショットが置き換えるのは、コミット済みのリクエストだけです。',
+    rule: 'Raft §7',
+    hint: '`compacted` は、独自のエントリを除いて、リクエストだけを数えていますか。スナップショットは、適用済みのエントリで終わっていますか。',
+  }),
+  'long-log': ({ node, count }) => ({
+    found: `\`Compact\` の ${limits.compact} ms 後も、${node} のログには、その前にコミットしたリクエストが ${count} 個あります。`,
+    expected: `それより前のものはスナップショットが置き換えるので、${limits.maxKept} 個以下です。`,
+    hint: 'どの役割でも、フォロワーが停止している間でも、`Compact` を処理していますか。`compacted` は増えていますか。',
+  }),
+  'disk-grows': ({ node, writes, size, early }) => ({
+    found: `1 つのキーに ${writes} 回 put し、10 回ごとに \`Compact\` を送ったところ、${node} の保存データは JSON で ${size} 文字です。最初の 20 回の間は、${early} 文字以下でした。`,
+    expected: '保存データは、書き込みの回数とともに増えません。',
+    hint: '保存したログも短くしていますか。スナップショットには、クライアントごとに最新のリクエストだけを残していますか。',
+  }),
 };
