@@ -10,9 +10,11 @@ export function playLateCandidate(driver: Driver): void {
     // The leader wins the same term, and gets the candidate's request after it may have stepped down, and after a restart.
     beginTerm(driver, late);
     elect(driver, leader, [leader, ...others.slice(0, majority - 1)]);
+    sim.partition([[leader]]);
+    driver.expireLeader(leader);
+    driver.run(12);
     sim.partition([[late, leader, ...others.slice(majority - 1)]]);
     const requests = driver.arrived.filter(({ from }) => from === late);
-    driver.expireLeader(leader);
     driver.repeat(requests);
     driver.restart(leader);
     driver.repeat(requests);
