@@ -1,7 +1,9 @@
-/** Tests when `weekend diff` ends with the offer to compare with the reference solution. */
-import { spawnSync } from 'node:child_process';
-import { appendFileSync, rmSync } from 'node:fs';
+/** Tests what `weekend diff` offers and says about the reference solution. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { compareFunctions, describeComparison } from '@weekend/workshop/comparison/compare';
+import { findStage, referenceFile } from '@weekend/workshop/stages';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { expect, test } from 'vitest';
 
@@ -24,4 +26,18 @@ test('only a terminal gets the offer, and only for a solution that the student c
     expect(output).toContain('// edited');
     expect(output).not.toContain(offer);
   }
+});
+
+test('`diff` and `catch-up` promise no solution for a step that the reference leaves out', () => {
+  const headingOf = (name: string) => {
+    const stage = findStage(name);
+    const text = readFileSync(referenceFile(stage), 'utf8');
+    return describeComparison(compareFunctions(stage, referenceFile(stage), text, {}) ?? expect.fail())[0];
+  };
+  expect(headingOf('99')).toContain('has no code for step 10');
+  expect(headingOf('04')).toContain('the full solution');
+
+  const cwd = copyRepository();
+  const output = execFileSync(process.execPath, ['packages/cli/bin/weekend.js', 'catch-up', '03', '99'], { cwd });
+  expect(`${output}`).toMatch(/election +the reference solution.*own-raft +no file/s);
 });
