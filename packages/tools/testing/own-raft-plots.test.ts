@@ -1,4 +1,5 @@
 /** A plot that is abandoned tests nothing, so each one must reach its end with most seeds, in each design. */
+
 import { simulate } from '@weekend/simulator';
 import { describe, expect, test } from 'vitest';
 import { ownRaft as reference } from '../../../solutions/99-own-raft/own-raft.ts';
@@ -6,15 +7,15 @@ import { ownRaft as snapshots } from '../../../solutions/99-own-raft/variants/co
 import { ownRaft as slow } from '../../../solutions/99-own-raft/variants/forwards-at-the-limits.ts';
 import { ownRaft as ticks } from '../../../solutions/99-own-raft/variants/one-entry-per-message.ts';
 import { ownRaft as preVote } from '../../../solutions/99-own-raft/variants/pre-vote-and-read-index.ts';
-import { Driver, RunAbandoned } from '../../grading/src/own-raft/driver.ts';
-import { playLateCandidate } from '../../grading/src/own-raft/plots/late-candidate.ts';
-import { delayMessages } from '../../grading/src/own-raft/plots/late-snapshots.ts';
-import { playFigure8, repairTail } from '../../grading/src/own-raft/plots/long-logs.ts';
-import { playOldMessages } from '../../grading/src/own-raft/plots/old-messages.ts';
-import { playRandomTerms } from '../../grading/src/own-raft/plots/random-terms.ts';
-import { playSecondTerm } from '../../grading/src/own-raft/plots/second-term.ts';
-import { disturbTransfer } from '../../grading/src/own-raft/plots/transfers.ts';
-import type { AnyRaft } from '../../grading/src/own-raft/read-view.ts';
+import { Driver, RunAbandoned } from '../../grading/src/suites/99-own-raft/driver.ts';
+import { playLateCandidate } from '../../grading/src/suites/99-own-raft/plots/late-candidate.ts';
+import { delayMessages } from '../../grading/src/suites/99-own-raft/plots/late-snapshots.ts';
+import { playFigure8, repairTail } from '../../grading/src/suites/99-own-raft/plots/long-logs.ts';
+import { playOldMessages } from '../../grading/src/suites/99-own-raft/plots/old-messages.ts';
+import { playRandomTerms } from '../../grading/src/suites/99-own-raft/plots/random-terms.ts';
+import { playSecondTerm } from '../../grading/src/suites/99-own-raft/plots/second-term.ts';
+import { disturbTransfer } from '../../grading/src/suites/99-own-raft/plots/transfers.ts';
+import type { AnyRaft } from '../../grading/src/suites/99-own-raft/read-view.ts';
 
 const plots: [string, number[], (driver: Driver) => void][] = [
   ['a second term', [3, 4, 5], playSecondTerm],

@@ -44,12 +44,14 @@ test('`status` grades again after a change of a check, and after a release witho
 
   edit('exercises/03-election/election.ts', () => readFileSync(checkpointFile(election, 1), 'utf8'));
   expect(readStatus()).toEqual({ hasGraded: true, passed: true });
-  edit('packages/grading/src/election/texts/en.ts', (text) => `${text}// Another hint\n`);
+  edit('packages/grading/src/suites/03-election/texts/en.ts', (text) => `${text}// Another hint\n`);
   expect(readStatus()).toEqual({ hasGraded: false, passed: true });
   edit('.weekend/progress.json', (text) =>
     JSON.stringify(JSON.parse(text, (key, value) => (key === 'testsHash' ? undefined : value))),
   );
   expect(readStatus()).toEqual({ hasGraded: true, passed: true });
-  edit('packages/grading/src/election/milestones/newer-term.ts', (text) => text.replace('votedFor === null', 'false'));
+  edit('packages/grading/src/suites/03-election/milestones/newer-term.ts', (text) =>
+    text.replace('votedFor === null', 'false'),
+  );
   expect(readStatus()).toEqual({ hasGraded: true, passed: false });
 });

@@ -4,8 +4,8 @@ import { bootedState, formatRaft, type Raft, type State } from '@weekend/raft';
 import { layOut } from '@weekend/trace-view/diagram';
 import { steps } from '@weekend/trace-view/text';
 import { describe, expect, test } from 'vitest';
-import { formatClientHistory } from '../kv-store/format-history.ts';
-import { formatRun } from '../raft/format-run.ts';
+import { formatClientHistory } from '../suites/05-kv-store/format-history.ts';
+import { formatRun } from '../suites/raft/format-run.ts';
 import { traceTail } from './trace-tail.ts';
 
 const follower = bootedState('n1', ['n2'], { currentTerm: 1 });

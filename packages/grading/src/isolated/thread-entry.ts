@@ -1,10 +1,10 @@
 /** The code that runs in a `GradingThread`. */
 import { parentPort, workerData } from 'node:worker_threads';
 import { stageExportName } from '@weekend/protocol';
+import { loadSuite } from '../load-suite.ts';
 import { describeThrown, type Outcome, runMilestone } from '../run-milestone.ts';
 import type { Handlers } from '../stage-definition.ts';
 import { defaultRandomOptions } from '../suite.ts';
-import { loadSuite } from '../suites.ts';
 import type { ThreadOutcome, ThreadRequest } from './grading-thread.ts';
 import { seedMathRandom } from './seed-math-random.ts';
 

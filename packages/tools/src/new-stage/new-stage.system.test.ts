@@ -83,7 +83,7 @@ test('the commands name a teacher’s mistakes, and keep an earlier release', ()
   edit(reference, /^ {2}\/\/ step 1\n/m, '');
   expect(npm('stubs', '10').stderr).toContain(`has no "// step N" above it in ${reference}`);
 
-  edit('packages/grading/src/coordinates/stage.ts', 'points: {', 'points: { added: 0,');
+  edit('packages/grading/src/suites/10-coordinates/stage.ts', 'points: {', 'points: { added: 0,');
   const scripts = ['stubs', 'book', 'manual', 'mutants', 'slips', 'release', 'new-stage'];
   for (const result of [...scripts.map((script) => npm(script)), npm('start', 'grade', '10')])
     expect(result).toMatchObject({ status: 2, stderr: expect.stringMatching(/^Cannot .* added has no text.*\n$/) });

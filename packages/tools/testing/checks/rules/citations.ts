@@ -7,7 +7,10 @@ export const citations: Rule = {
   check: (files) => files.flatMap((file) => checkFile(file, files)),
   broken: [
     { path: 'exercises/06-log-store/README.md', text: '## Step 1: Save\n<!-- milestones: save -->\n' },
-    { path: 'packages/grading/src/log-store/texts/en.ts', text: "    save: {\n      rule: 'Step 2: in order',\n" },
+    {
+      path: 'packages/grading/src/suites/06-log-store/texts/en.ts',
+      text: "    save: {\n      rule: 'Step 2: in order',\n",
+    },
   ],
 };
 

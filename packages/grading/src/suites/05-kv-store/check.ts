@@ -1,0 +1,16 @@
+/** Reports the mistakes of stage 05. */
+import { type Check, type CreateFailure, createCheck, createFailure, type MistakeRules } from '../../check.ts';
+import { createEvent } from '../../texts/events.ts';
+import { en } from './texts/en.ts';
+
+/** The mistakes that do not fail each milestone that finds them. These rules decide points. */
+const mistakeRules: MistakeRules<typeof en> = {
+  // A real cluster drops the outdated message before the handler runs.
+  'outdated-round-confirmed': () => ({ isNote: true }),
+};
+
+export const check: Check<typeof en> = createCheck(en, mistakeRules);
+
+export const failure: CreateFailure<typeof en> = createFailure(en, mistakeRules);
+
+export const event = createEvent(en.events);
