@@ -64,7 +64,7 @@ export class CheckFailed extends Error {
 
 /**
  * Throws the mistake `id` unless `holds`: `check(isLeader(n1), 'majority-ignored', { node: 'n1', votes: 3
- * })`. Each stage exports its own `check` from `NAME/check.ts `, with types for the ids and values of the stage's mistakes.
+ * })`. Each stage exports its own `check` from its `check.ts`, with types for the ids and values of the stage's mistakes.
  * It returns if the mistake is only a note, or belongs to another milestone.
  */
 export type Check<Texts extends { mistakes: MistakeTexts }> = <Id extends keyof Texts['mistakes']>(

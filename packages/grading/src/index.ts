@@ -1,4 +1,4 @@
-/** Runs the milestones of a hidden suite. `suites.ts` loads the suites, `stages.ts` lists the stages. */
+/** Runs the milestones of a hidden suite. `load-suite.ts` loads the suites, `stages.ts` lists the stages. */
 export type { StoppedSearch } from './check.ts';
 export type { Bar, FailingInput, Point, Resources, Side } from './failures/failing-input.ts';
 export * from './milestones.ts';

@@ -1,12 +1,13 @@
 /** Loads the hidden suite of a stage. */
 
 import { suiteOf } from './stage-definition.ts';
-import { findStage, type Handlers, stages } from './stages.ts';
+import { findStage, type Handlers, type Stage, stages } from './stages.ts';
 import type { Suite } from './suite.ts';
 
-export async function loadSuite(stage: string): Promise<Suite<Handlers>> {
+export const loadSuite = async (stage: string): Promise<Suite<Handlers>> => suiteOf(requireStage(stage));
+
+export function requireStage(stage: string): Stage {
   const found = findStage(stage);
-  if (!found)
-    throw new Error(`Cannot find the suite of ${stage}. Stages: ${stages.map(({ name }) => name).join(', ')}`);
-  return suiteOf(found);
+  if (found) return found;
+  throw new Error(`Cannot find the suite of ${stage}. Stages: ${stages.map(({ name }) => name).join(', ')}`);
 }

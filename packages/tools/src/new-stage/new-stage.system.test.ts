@@ -53,7 +53,7 @@ test('a new stage works without an edit', () => {
     code.includes('everyOrder'),
   );
   appendFileSync(
-    join(cwd, 'packages/grading/src/unused-name/suite.ts'),
+    join(cwd, 'packages/grading/src/suites/98-unused-name/suite.ts'),
     `${example?.code}tests.replies = (...args) => afterCrash(...args) ?? withFaults(...args) ?? inEveryOrder(...args);`,
   );
   const ownTests = run(process.execPath, 'node_modules/vitest/vitest.mjs', 'run', '98-unused-name');

@@ -16,7 +16,6 @@ test.each([
   ['03-unused-name', /03-election already exists. Choose another number, such as \d\d\./],
   ['99-unused-name', /99-own-raft already exists. Choose another number, such as \d\d\./],
   ['98-own-raft', /99-own-raft already exists. Choose another name/],
-  ['98-raft', /packages\/grading\/src\/raft already exists/],
 ])('%s is in use', (text, message) => {
   expect(() => create(text)).toThrow(message);
 });

@@ -12,10 +12,10 @@ const nextNumber = stages.filter(({ number }, index) => Number(number) === index
 export const exampleCommand = `npm run new-stage -- ${nextNumber}-two-phase-commit`;
 
 /** Returns paths relative to the root. */
-export const stageFolders = ({ folder, name }: StageName): Record<'exercise' | 'solution' | 'suite', string> => ({
+export const stageFolders = ({ folder }: StageName): Record<'exercise' | 'solution' | 'suite', string> => ({
   exercise: `exercises/${folder}`,
   solution: `solutions/${folder}`,
-  suite: `packages/grading/src/${name}`,
+  suite: `packages/grading/src/suites/${folder}`,
 });
 
 /** Throws if the text is not the name of a stage's folder, or if its number or name is in use. */

@@ -6,7 +6,7 @@ import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
 
 const catalogues = [
-  ...builtInStages.map(({ name }) => `grading/src/${name}/texts/*.ts`),
+  ...builtInStages.map(({ folder }) => `grading/src/suites/${folder}/texts/*.ts`),
   ...guidedStages.map(({ name }) => `lessons/src/stages/${name}/*.ts`),
   'grading/src/texts/contract.*.ts',
   'grading/src/texts/steps.*.ts',

@@ -1,7 +1,7 @@
 /** The messages about mistakes in stage 02, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import type { NotCausal } from '../not-causal.ts';
 import { because, type Reason } from './reasons.en.ts';
 import { hintFor, type TopicHints } from './topics.ts';

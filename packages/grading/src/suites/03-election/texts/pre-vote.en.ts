@@ -1,8 +1,8 @@
 /** Mistakes with Pre-Vote, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
+import type { Values } from '../../../texts/values.ts';
 import { type Standing, standing } from '../../raft/texts/en.ts';
-import type { Values } from '../../raft/texts/values.ts';
 
 export const preVote = {
   'no-pre-vote': ({ node, to }: { node: string; to: string }) => ({

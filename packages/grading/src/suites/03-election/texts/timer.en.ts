@@ -1,7 +1,7 @@
 /** Mistakes with the election timer, in English. */
 import { heartbeatInterval } from '@weekend/raft/timing';
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 
 export const timer = {
   'timer-not-restarted': ({ node, event }: { node: string; event: RestartEvent }) => ({

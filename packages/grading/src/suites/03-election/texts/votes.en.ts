@@ -1,8 +1,8 @@
 /** Mistakes with votes, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
+import type { Values } from '../../../texts/values.ts';
 import type { LogEnd } from '../../raft/messages.ts';
-import type { Values } from '../../raft/texts/values.ts';
 
 export const votes = {
   'vote-not-granted': ({ node, candidate, term, reply, reason, refused }: VoteNotGranted) => ({

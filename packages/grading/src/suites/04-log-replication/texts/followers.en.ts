@@ -1,8 +1,8 @@
 /** Mistakes of followers, in English. A log is written as the terms of its entries: `[1, 1, 4]`. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
+import type { Values } from '../../../texts/values.ts';
 import { votes } from '../../03-election/texts/votes.en.ts';
-import type { Values } from '../../raft/texts/values.ts';
 
 export const followers = {
   'no-reply': ({ node, append }: OnAppend) => ({

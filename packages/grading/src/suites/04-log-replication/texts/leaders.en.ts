@@ -2,7 +2,7 @@
 import type { Role } from '@weekend/raft';
 import { list } from '../../../texts/english.ts';
 import type { MistakeText, MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import { type Append, content, type Difference, terms } from './followers.en.ts';
 
 export const leaders = {

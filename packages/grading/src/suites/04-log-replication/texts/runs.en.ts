@@ -2,8 +2,8 @@
 
 import { list } from '../../../texts/english.ts';
 import type { MistakeTexts } from '../../../texts/texts.ts';
+import type { Values } from '../../../texts/values.ts';
 import { type Standing, standing } from '../../raft/texts/en.ts';
-import type { Values } from '../../raft/texts/values.ts';
 
 export const runs = {
   'no-leader': ({ ms, nodes }: { ms: number; nodes: NodeState[] }) => ({

@@ -1,7 +1,7 @@
 /** Mistakes in replies to clients, in English. Requests are written as `put x=1 (cas 7)` and `get x (stale)`. */
 import type { Role } from '@weekend/raft';
 import type { MistakeText, MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import { quote } from '../client-requests.ts';
 import { type Clue, clues } from './clues.en.ts';
 

@@ -1,7 +1,7 @@
 /** The messages about mistakes of leaders and clusters, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import { noOpHint, type ReplyDetails, repliedTwice, withLeaseHint } from './clients.en.ts';
 
 export const leaders = {

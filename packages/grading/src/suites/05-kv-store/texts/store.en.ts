@@ -2,7 +2,7 @@
 
 import type { Pair } from '@weekend/raft';
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import { quote } from '../client-requests.ts';
 
 export const store = {

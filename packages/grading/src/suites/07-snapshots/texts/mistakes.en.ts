@@ -1,7 +1,7 @@
 /** The mistakes of stage 07 in English. This file defines their ids and values. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import type { FieldValue, WrongField } from '../wrong-field.ts';
 
 /** The values of a mistake of one node: its name, and these numbers. */

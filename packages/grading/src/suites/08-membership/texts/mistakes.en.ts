@@ -1,8 +1,8 @@
 /** The mistakes of stage 08, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
+import type { Values } from '../../../texts/values.ts';
 import { clients } from '../../05-kv-store/texts/clients.en.ts';
-import type { Values } from '../../raft/texts/values.ts';
 
 type Nodes = readonly string[];
 

@@ -1,5 +1,5 @@
 /** Mistakes with pings and acks, in English. */
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import type { Accused, Relayed } from './values.ts';
 
 type Asked = Values<'node' | 'target', 'expected'> & { helpers: string[] };

@@ -1,5 +1,5 @@
 /** Mistakes with updates, suspicions, events and leaving, in English. */
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import {
   type Contest,
   isMixed,

@@ -1,5 +1,5 @@
 /** Values that several mistakes of stage 09 use. */
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 
 export type Accused = Values<'node' | 'target' | 'status'>;
 export type Listed = Values<'node' | 'member' | 'status'>;

@@ -1,7 +1,7 @@
 /** The mistakes of stage 10, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import { both, type Call, type Fields, type PositionCause, type Results, type WrongStep } from './values.ts';
 
 const positionHints: Record<PositionCause, string> = {

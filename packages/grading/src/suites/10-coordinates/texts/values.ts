@@ -1,5 +1,5 @@
 /** The values of this stage's mistakes. Times and positions are already formatted, because both languages show them alike. */
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 
 export type Fields = Values<'position' | 'height' | 'error' | 'adjustment'>;
 

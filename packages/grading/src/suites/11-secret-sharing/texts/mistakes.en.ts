@@ -1,7 +1,7 @@
 /** The mistakes of stage 11, in English. */
 
 import type { MistakeTexts } from '../../../texts/texts.ts';
-import type { Values } from '../../raft/texts/values.ts';
+import type { Values } from '../../../texts/values.ts';
 import type { Calculation, Call, Cause, Name, RandomUse, Results, WrongResult } from './values.ts';
 
 /** Describes the arguments of a call. Leaves out the random bytes. */

@@ -2,8 +2,8 @@
 
 import type { Role } from '@weekend/raft';
 import type { MistakeTexts } from '../../../texts/texts.ts';
+import type { Values } from '../../../texts/values.ts';
 import { ownWorkMistakes } from './own-work.en.ts';
-import type { Values } from './values.ts';
 
 /** The role and term of a node at one moment. */
 export interface Standing {
