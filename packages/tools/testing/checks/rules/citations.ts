@@ -28,7 +28,7 @@ const papersOf = (stage: string): string[] =>
   stage === 'gossip' ? ['SWIM'] : stage === 'scheduling' ? ['Borg', 'Omega', 'Sparrow'] : ['Raft', 'dissertation'];
 
 const stageText =
-  /^(?:exercises\/\d\d-|packages\/grading\/src\/(?=[\w-]+\/texts\/)|packages\/lessons\/src\/stages\/)([\w-]+)\//;
+  /^(?:exercises\/\d\d-|packages\/grading\/src\/suites\/(?=[\w-]+\/texts\/)(?:\d\d-)?|packages\/lessons\/src\/stages\/)([\w-]+)\//;
 const stepNotes = /^packages\/grading\/src\/texts\/steps\./;
 
 /** The id of a milestone, a mistake or a step note, at the start of its entry in a catalogue. */
@@ -51,7 +51,7 @@ function checkFile({ path, text }: File, files: readonly File[]): string[] {
 
 function stageWithNote(id: string, files: readonly File[]): string {
   const milestone = files.find(({ path, text }) => path.includes('/milestones/') && text.includes(`'${id}'`));
-  return milestone?.path.split('/')[3] ?? '';
+  return milestone?.path.split('/')[4]?.slice('NN-'.length) ?? '';
 }
 
 /** A citation can also name what the step contains: a milestone, a sample, a name in code, or the letters of cases. */

@@ -20,7 +20,7 @@ describe.each(Object.entries(tasks))('%s', (folder, slot) => {
   const limited = [...new Set(owned.map(([, owners]) => owners[slot]))].filter((handlers) => handlers !== 'all');
 
   test.each(Object.entries(labels))('%s states the row of the stage', (file, label) => {
-    const task = readFileSync(new URL(`../../../../../exercises/${folder}/${file}`, import.meta.url), 'utf8');
+    const task = readFileSync(new URL(`../../../../../../exercises/${folder}/${file}`, import.meta.url), 'utf8');
     const line = task.split('\n').find((each) => each.startsWith(label)) ?? '';
     const names = [...line.matchAll(/`(?:state\.)?(.+?)`/g)].map(([, name]) => name);
     expect(names).toEqual([
