@@ -22,6 +22,7 @@ export class Judge {
    */
   readonly causes = new Map<string, Trace<Shape>>();
   failure: CheckFailed | undefined;
+  #hasCompact = false;
   #keepsTaskRules = true;
   #view!: View;
 
@@ -66,9 +67,10 @@ export class Judge {
       : failure('wrong-compacted', { node, value: `${this.#view.compacted}`, count: this.logs.commits.length });
     const listLast = (): Trace<Shape> => sim.trace.filter((each) => handlingNode(each) === node).slice(-2);
     if (this.logs.loss !== loss) this.causes.set('loss', listLast());
+    const isCompact = call.kind === 'message' && call.message.kind === 'Compact';
+    this.#hasCompact ||= isCompact;
     if (isSnapshot) this.causes.set(node, listLast());
-    else if (call.kind === 'message' && call.message.kind === 'Compact' && !this.causes.has(node))
-      this.causes.set(`${node} Compact`, listLast());
+    else if (isCompact && !this.causes.has(node)) this.causes.set(`${node} Compact`, listLast());
     for (const { to, message } of sends)
       if (isClient(to)) this.failure ??= this.history.checkReply(node, to, message as Reply);
     this.failure &&= this.noteSnapshots(this.failure);
@@ -78,6 +80,7 @@ export class Judge {
   /** Returns the same failure, with a hint about snapshots if the run has one. */
   noteSnapshots(failed: CheckFailed): CheckFailed {
     if (!failed.mistake || !this.logs.hasSnapshot) return failed;
-    return failure(failed.mistake.id as 'no-leader', { ...failed.mistake.values, hasSnapshot: true } as never);
+    const snapshot = this.#hasCompact ? 'requested' : 'own';
+    return failure(failed.mistake.id as 'no-leader', { ...failed.mistake.values, snapshot } as never);
   }
 }

@@ -83,9 +83,9 @@ export function formatStandstill(
   const { node, loss }: { node?: Address; loss?: object } = mistake?.values ?? {};
   const all = describeEvents(trace, judge, message);
   const lengthOf = (each = ''): number | undefined => judge.logs.views.get(each)?.log.length;
-  const kindOf = ({ text, source, change, isNamed }: Line): string | undefined => {
-    if (isNamed) return text;
+  const kindOf = ({ source, change, isNamed }: Line): string | undefined => {
     const each = source as TraceEvent<Shape>;
+    if (isNamed && 'message' in each) return `${change} ${JSON.stringify(each.message)}`;
     if (each.kind !== 'deliver') return change ? each.kind : undefined;
     const isExchange = !isClient(each.from) && (each.from === node || each.to === node);
     // The messages of a peer with another log could explain that.

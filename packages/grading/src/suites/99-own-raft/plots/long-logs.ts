@@ -34,17 +34,21 @@ export function playFigure8(driver: Driver, count: number): void {
 
 /**
  * After `count` common entries, a log ends with entries that no other node has. A later leader repairs it, while messages are late,
- * repeated and out of order. Needs three nodes.
+ * repeated and out of order. Needs three nodes. `compacts`: the other two nodes replace the common entries with a snapshot.
  */
-export function repairTail(driver: Driver, count: number): void {
+export function repairTail(driver: Driver, count: number, compacts = false): void {
   const { sim, random, arrived } = driver;
   const [first, second, third] = random.shuffled(sim.nodes) as Three;
   elect(driver, first, sim.nodes);
   driver.sendBurst(first, count, 'put');
   driver.run(count * limits.maxHeartbeat, () => sim.nodes.every((node) => driver.view(node).log.length >= count));
   write(driver, first, sim.nodes);
+  if (compacts) driver.run(limits.maxHeartbeat + 10);
+  for (const node of compacts ? [second, third] : []) driver.compact(node);
   sim.partition([[first]]);
   driver.sendBurst(first, 10, 'put');
+  // Some followers let the leader go back only as far as the commits that they know.
+  if (random.happens(0.7)) driver.restart(first);
   elect(driver, second, [second, third]);
   write(driver, second, [second, third]);
   elect(driver, third, [second, third]);

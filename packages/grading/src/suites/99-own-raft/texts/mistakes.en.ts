@@ -252,7 +252,7 @@ export const mistakes = {
       get: 'The get is not in the log. What does the leader do with it? If it should bypass the log, what does it wait for, and can that happen without further writes?',
       log: loss
         ? lossHint(loss)
-        : `The request is in the log of ${node}, but not committed. Does the leader go back after a refusal, and send lost entries again? Does it count its own copy?`,
+        : `The request is in the log of ${node}, but not committed. Does the leader go back after a refusal, and send lost entries again? Does it count its own copy? Does a follower's reply claim only entries that match the leader's?`,
       commit: `${node} has committed the request. Does it apply the entry, and reply to the sender, also if the request is repeated?`,
     }[reached],
     suspect: 'onMessage',
@@ -298,7 +298,7 @@ export const mistakes = {
         ? `${node} has all these requests in its log. Does a heartbeat without entries also raise its commit index?`
         : loss
           ? lossHint(loss)
-          : `The log of ${node} does not have all these requests. Does the leader go back after a refusal, and send lost entries again, even without a new request? Does the follower replace conflicting entries?`,
+          : `The log of ${node} does not have all these requests. Does the leader go back after a refusal, and send lost entries again, even without a new request? Does the follower replace conflicting entries? Does its reply claim only entries that match the leader's?`,
     suspect: 'onMessage',
     hintsOf: 'replicates',
   }),
