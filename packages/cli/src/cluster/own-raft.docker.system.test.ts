@@ -2,13 +2,13 @@
 // @module-tag release
 
 import { execFile } from 'node:child_process';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root } from '@weekend/system/paths';
 import { findStage } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { expect, onTestFinished, test } from 'vitest';
 import { startWorkspace } from '../../testing/cluster-workspace.ts';
+import { prepareForCompose } from '../../testing/prepare-for-compose.ts';
 
 const options = { timeout: 900_000, tags: ['docker', 'compose'] };
 
@@ -20,8 +20,7 @@ function readCommands(): string[] {
 /** Copies the repository with this file of the solutions as the student's. `run` gives the generator free ports and addresses. */
 async function startStudent(solution: string) {
   const { folder, env, basePort } = await startWorkspace({ DOCKER_HOST: process.env.DOCKER_HOST });
-  for (const name of ['.dockerignore', 'generate-compose.ts', 'pnpm-lock.yaml', 'pnpm-workspace.yaml'])
-    copyFileSync(join(root, name), join(folder, name));
+  prepareForCompose(folder);
   const text = readFileSync(join(folder, 'solutions/99-own-raft', solution), 'utf8');
   // The variants import only types, which Node.js removes.
   writeFileSync(join(folder, 'exercises/99-own-raft/own-raft.ts'), text.replace('../own-raft.ts', './own-raft.ts'));
