@@ -9,8 +9,12 @@ import { realPlatform } from '../platform.ts';
 const own = '/app/exercises/99-own-raft/own-raft.ts';
 
 /** Opens and closes a folder as a node does. Without a file, the node runs the key-value store. */
-async function open(data: string, protocolFile?: string): Promise<void> {
-  const folder = await realPlatform.openFolder(data, createCounters(), protocolFile);
+async function open(data: string, protocolFile?: string, nodes = 3): Promise<void> {
+  const folder = await realPlatform.openFolder(
+    data,
+    createCounters(),
+    protocolFile ? { file: protocolFile, nodes } : undefined,
+  );
   await folder.check('n1');
   if (!protocolFile) await folder.openChunks('snapshot');
   await folder.close();
@@ -22,9 +26,9 @@ const readAll = (data: string): string[] =>
   );
 
 test.for<[writer: string | undefined, reader: string | undefined, message: RegExp]>([
-  [undefined, own, /data of the key-value store .* runs exercises\/99-own-raft\/own-raft\.ts\./],
-  [own, undefined, /data of exercises\/99-own-raft\/own-raft\.ts, and this node runs the key-value store/],
-  [own, '/app/solutions/99-own-raft/own-raft.ts', /data of exercises\/\S+ and this node runs solutions\//],
+  [undefined, own, /data of the key-value store .* runs exercises\/99-own-raft\/own-raft\.ts in/],
+  [own, undefined, /data of exercises\/99-own-raft\/own-raft\.ts in .* this node runs the key-value store/],
+  [own, '/app/solutions/99-own-raft/own-raft.ts', /data of exercises\/.* and this node runs solutions\//],
 ])('the folder of %s refuses %s, and stays unchanged', async ([writer, reader, message]) => {
   const data = temporaryFolder();
   await open(data, writer);
@@ -35,11 +39,17 @@ test.for<[writer: string | undefined, reader: string | undefined, message: RegEx
   await open(data, writer);
 });
 
+test('a protocol refuses its folder with another number of nodes', async () => {
+  const data = temporaryFolder();
+  await open(data, own, 3);
+  await expect(open(data, own, 5)).rejects.toThrow(/in a 3-node cluster, and this node runs .* in a 5-node cluster/);
+});
+
 test('a protocol keeps its folder after the repository has moved', async () => {
   const data = join(temporaryFolder(), 'new');
   await open(data, own);
   await open(data, 'C:\\solutions\\course\\exercises\\99-own-raft\\own-raft.ts');
-  expect(readFileSync(join(data, 'PROTOCOL'), 'utf8')).toBe('exercises/99-own-raft/own-raft.ts\n');
+  expect(readFileSync(join(data, 'PROTOCOL'), 'utf8')).toBe('{"file":"exercises/99-own-raft/own-raft.ts","nodes":3}\n');
 });
 
 /** Returns a folder as an earlier release has left it. Format 1 has no file FORMAT. */
