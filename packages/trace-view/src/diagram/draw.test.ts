@@ -161,6 +161,12 @@ test('backticks mark code, and the code stays text', () => {
   expect(html).toContain('Expected: <code>&lt;b&gt;</code>');
 });
 
+test('all addresses of the clients share one lane', () => {
+  const request = { kind: 'Request', client: 1, seq: 1, op: 'get', key: 'x' };
+  const trace = traceOf(boot('n1'), deliver(1, 'c1', 'n1', request, {}), deliver(2, 'c1.2', 'n1', request, {}));
+  expect(layOut(trace, { isAnyProtocol: true }).lanes.toSorted()).toEqual(['client', 'n1']);
+});
+
 test('an own design has the short notation of its report, and a long note names its node', () => {
   const entries = [{ term: 1, request: { kind: 'Request', client: 1, seq: 1, op: 'append', key: 'x', value: 'a' } }];
   const state = { log: entries, leader: 'n1', role: 'follower', timeout: 300 };

@@ -18,7 +18,7 @@ export interface Turn {
   sends: TracedMessage<Shape>[];
 }
 
-export const isClient = (address: Address): boolean => /^(c\d+$|client)/.test(address);
+export const isClient = (address: Address): boolean => /^(c\d+(\.\d+)?$|client)/.test(address);
 
 /** All clients share this lane. */
 export const clientLane = 'client';

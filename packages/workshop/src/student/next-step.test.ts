@@ -301,7 +301,7 @@ test('stage 99 is the next step only if the student has started or opened it, or
 test('a finished stage 99 leads only to a stage that the student has started, or that the course lists', () => {
   const own = { editedAt: 2, closedEndings: ['99'] };
   const finished = change(after('99'), ['99'], own);
-  expect(findNextStep(finished)).toEqual({ kind: 'done' });
+  expect(findNextStep(finished)).toEqual({ kind: 'done', ownRaft: stage('99') });
   expect(findNextStep(change(finished, ['03'], { editedAt: 1 }))).toMatchObject({ stage: stage('03') });
   expect(findNextStep(change(finished, ['04', '99'], { section: 'Required' }))).toMatchObject({ stage: stage('04') });
   // A student who gives up on it has the whole course before them.

@@ -35,7 +35,10 @@ export type Ending<Stage> = {
   | { kind: 'vault' }
 );
 
-export type NextStep<Stage> = (({ kind: 'milestone' } & Goal<Stage>) | Ending<Stage> | { kind: 'done' }) & {
+/** `ownRaft`: the last edited stage, if its file runs as a cluster of its own. */
+type Done<Stage> = { kind: 'done'; ownRaft?: Stage };
+
+export type NextStep<Stage> = (({ kind: 'milestone' } & Goal<Stage>) | Ending<Stage> | Done<Stage>) & {
   /** Set if the stage that the student edited last is done, but fails an optional milestone or cannot be tested. */
   failing?: Goal<Stage> | undefined;
 };
@@ -48,8 +51,9 @@ export function findNextStep<Stage extends StageOutline>(
   const position = findCoursePosition(standings, opened);
   if (!position) return { kind: 'done' };
   const next = findNextStage(position);
-  const [first = { kind: 'done' }, second] = listDueSteps(position, next);
-  const { reached, hasMistake, goal, untested } = position.current;
+  const { stage, reached, hasMistake, goal, untested } = position.current;
+  const done: Done<Stage> = { kind: 'done', ...(courseRowOf(stage).runsAsProtocol && { ownRaft: stage }) };
+  const [first = done, second] = listDueSteps(position, next);
   const failing = reached === 'done' && (hasMistake ? goal : untested);
   // A file that delays the cluster replaces this `failing`.
   const step: NextStep<Stage> = { ...(failing && { failing }), ...first };
