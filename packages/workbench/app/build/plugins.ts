@@ -24,12 +24,12 @@ export const browserModules: Plugin = {
     id.endsWith('/messages/src/language.ts') ? `export * from ${JSON.stringify(replacement('language.ts'))};` : null,
 };
 
-/** Only the grader runs the suites. Without this plugin, the page's bundle would contain a second copy. */
+/** Only the grader runs the suites. Without this plugin, the page's bundle would contain a readable copy. */
 export const omitSuites: Plugin = {
   name: 'omit-suites',
   enforce: 'pre',
   resolveId: (_source, importer = '', { kind }) =>
-    kind === 'dynamic-import' && /\/grading\/src\/[\w-]+\/stage\.ts$/.test(importer) ? false : null,
+    kind === 'dynamic-import' && /\/grading\/src\/.+\/stage\.ts$/.test(importer) ? false : null,
 };
 
 /** Adds the stubs and the types to the pages of the local workbench. The site has them among its other data. */
