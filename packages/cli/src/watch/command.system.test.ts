@@ -63,7 +63,7 @@ test('grades each save, starts with the milestone that failed last, and continue
 test('distinguishes output of the code, compiler errors and thrown errors', async () => {
   const { file, until: waitForLine, ended: exitCode, stop } = startWatch(`console.log('hello');\n${unwritten}`);
   const printed = await waitForLine(/points, first verdict/);
-  expect(printed).toContain('Your code printed');
+  expect(printed).toContain('Your code printed, in one test run after another');
   expect(printed).toContain('  │ hello');
 
   replaceFile(file, appendToReference('const wrong: number = "text";'));
