@@ -82,7 +82,7 @@ test('the store and an own Raft refuse each other’s volumes, which keep their 
     await succeed(up);
     expect(await succeed(`curl -X PUT -d hello ${url}`)).toBe('true');
 
-    expect(await succeed(second)).toContain('"docker compose down -v"');
+    expect(await succeed(second)).toContain('"docker compose down -v --remove-orphans"');
     expect((await run(up)).code).not.toBe(0);
     expect(await succeed('docker compose logs')).toMatch(/Cannot use the data folder .*"docker compose down -v"/);
 
