@@ -63,7 +63,7 @@ test.for([undefined, 'n2', 'n9'])('with the hint %s, a request tries each connec
   expect(sent.map(({ to }) => to)).toEqual(['n1', 'n3', 'n4']);
 });
 
-test('a get tells an empty value from a missing key, and skips the reply to an earlier request', async () => {
+test('a get distinguishes an empty value from a missing key, and skips the reply to an earlier request', async () => {
   const values: Record<string, string> = { a: 'é', empty: '' };
   const { call } = await startNode((_to, message) => [
     { kind: 'Value', seq: Number(message.seq) - 1, value: 'earlier' },
