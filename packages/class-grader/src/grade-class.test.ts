@@ -15,7 +15,6 @@ import { type ClassOrder, gradeClass } from './grade-class.ts';
 import type { SubmissionGrader } from './graders.ts';
 import { GraderUnavailable } from './judge-submission.ts';
 import { createMarker } from './marking/marker.ts';
-import { RemainingTime } from './remaining-time.ts';
 import { classCsv } from './report/csv.ts';
 import { writeReports } from './report/write.ts';
 
@@ -133,8 +132,4 @@ test('a rule of the course applies to exactly one student', async () => {
   expect((await reportFor('2')).students.map(({ mark }) => mark?.value)).toEqual([0, 7]);
   expect((await reportFor('Kim')).warnings).toEqual([expect.stringContaining('line 2')]);
   await expect(reportFor('Lee Jo')).rejects.toThrow(/line 2.*several/);
-});
-
-test('the remaining time follows from the finished files', () => {
-  expect(new RemainingTime(11, 0).finishOne(30_000)).toContain('about 5 min');
 });

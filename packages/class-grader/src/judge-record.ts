@@ -8,6 +8,7 @@ export class JudgeRecord extends RunRecord {
   hasStarted = false;
   onEvent = (): void => {};
   onSuite = (): unknown => undefined;
+  onMilestone: ((id: string) => void) | undefined;
 
   addEvent(event: JudgeEvent): void {
     this.onEvent();
@@ -16,5 +17,6 @@ export class JudgeRecord extends RunRecord {
     else if (event.kind === 'unreadable') this.ending ??= event;
     else if (event.kind !== 'tick') this.add(event);
     if (event.kind === 'suite') this.onSuite();
+    if (event.kind === 'proving') this.onMilestone?.(event.id);
   }
 }

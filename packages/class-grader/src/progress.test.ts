@@ -13,12 +13,12 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-function captureProgress(line: string, output: 'terminal' | 'log'): string {
+function captureProgress(line: string, output: 'terminal' | 'log', end = ending): string {
   vi.stubEnv('WEEKEND_PLAIN', undefined);
   process.stdout.isTTY = output === 'terminal';
   process.stderr.isTTY = output === 'terminal';
   const write = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
-  printProgress(line, ending);
+  printProgress(line, end);
   return String(write.mock.lastCall?.[0]).replace('\r\x1b[K', '');
 }
 
@@ -26,6 +26,12 @@ test('a line that is too wide for the terminal keeps its remaining time', () => 
   const shown = captureProgress(longLine, 'terminal');
   expect(shown).toMatch(new RegExp(`^x+…${ending}$`));
   expect(displayWidth(shown)).toBe(width);
+});
+
+test('an ending that is too wide for the terminal is cut, and leaves room for the line', () => {
+  const shown = captureProgress(longLine, 'terminal', ending.repeat(10));
+  expect(shown).toMatch(/^x{17}… · 残り/);
+  expect(displayWidth(shown)).toBeLessThanOrEqual(width);
 });
 
 test('a short line, and a line of a log, are not cut', () => {

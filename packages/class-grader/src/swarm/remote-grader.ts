@@ -3,8 +3,8 @@ import { dirname } from 'node:path';
 import { toFileUrl } from '@weekend/runner/isolation/restrictions/restrictions';
 import type { SubmissionGrader } from '../graders.ts';
 import { checkTypes, gradeOf, NotGraded } from '../judge-submission.ts';
+import type { ObservedJob } from '../run-isolated.ts';
 import { commonNodeFlags, judgeFolder } from '../sandbox/programs.ts';
-import type { GradingJob } from '../sandbox/sandbox.ts';
 import { unpackResult } from './result.ts';
 import { scratchFolder, unpackedFolder } from './swarm-job.ts';
 
@@ -24,7 +24,7 @@ export const taskContainer = {
 
 /** Creates a grader. `runTask` runs the container and returns what it printed. */
 export const remoteGrader =
-  (runTask: (job: GradingJob, signal: AbortSignal) => Promise<string>): SubmissionGrader =>
+  (runTask: (job: ObservedJob, signal: AbortSignal) => Promise<string>): SubmissionGrader =>
   async (job, signal) => {
     const startTime = performance.now();
     const [compiled, printed] = await Promise.all([checkTypes(job, signal), runTask(job, signal)]);

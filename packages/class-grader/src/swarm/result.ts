@@ -16,5 +16,11 @@ export function unpackResult(printed: string): string | undefined {
   }
 }
 
+/** Returns the line that a job prints when a milestone begins. */
+export const packMilestone = (id: string): string => `milestone ${id}\n`;
+
+/** Returns the id of the running milestone, if the last printed line names one. */
+export const unpackMilestone = (printed: string): string | undefined => /(?:^|\n)milestone (.+)\n$/.exec(printed)?.[1];
+
 /** The maximum size of a result in bytes. The results of all stages are smaller. */
 const maxResultBytes = 256 * 2 ** 20;
