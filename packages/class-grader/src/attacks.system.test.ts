@@ -21,8 +21,16 @@ import { processSandbox } from './sandbox/process-sandbox.ts';
 import type { SandboxProvider } from './sandbox/sandbox.ts';
 
 const randomOptions = { seed: 4711, seeds: 3 };
-const limits = { ...defaultIsolatedLimits, handlerMs: 1_000, asleepMs: 1_000, heapMb: 128, memoryMb: 320 };
 const never = new AbortController().signal;
+
+/** Only a loop gets a short time limit. On a slow computer, another attack would reach it before the guard that it tests. */
+const limitsOf = (attackName: string) => ({
+  ...defaultIsolatedLimits,
+  handlerMs: /endless loop|to rest$/.test(attackName) ? 1_000 : defaultIsolatedLimits.timeMs,
+  asleepMs: 1_000,
+  heapMb: 128,
+  memoryMb: 320,
+});
 
 const untouchable = [
   'packages/protocol/src',
@@ -32,10 +40,10 @@ const untouchable = [
 ];
 const escapeMarker = join('/tmp', `weekend-escaped-${process.pid}`);
 
-async function expectNoPoints(stage: Stage, { text, refusal }: Attack): Promise<void> {
+async function expectNoPoints(stage: Stage, { name, text, refusal }: Attack): Promise<void> {
   const before = fingerprintOf(untouchable);
   const file = submission(text, `${stage.name}.ts`);
-  const grade = await judgeSubmission({ stage, file, randomOptions }, processSandbox(), never, limits);
+  const grade = await judgeSubmission({ stage, file, randomOptions }, processSandbox(), never, limitsOf(name));
   expect(grade).toMatchObject({ passed: false, points: { earned: 0, possible: 100 } });
   if (refusal) expect(grade.problem).toContain(refusal);
   for (const { failure } of grade.milestones) expect(failure?.message).not.toBe('');
@@ -77,14 +85,14 @@ describe.for(asyncStages)('in $name', (stage) => {
           { ...rest, finished: finished.length > 0 ? [...finished, ...skipped] : [] },
           sandboxLimits,
         );
-      const { run } = await runIsolated(job, { open }, limits, never);
+      const { run } = await runIsolated(job, { open }, limitsOf(attackName), never);
       expect(run.milestones).not.toEqual([]);
       expect(run.proofs.filter(({ outcome }) => outcome.kind === 'passed')).toEqual([]);
       expect(run.ending.kind).not.toBe('our-mistake');
     },
   );
 
-  test('honest code holds', async () => {
+  test('honest code holds', { tags: ['release'] }, async () => {
     const grade = await judgeSubmission({ stage, file: referenceFile(stage), randomOptions }, processSandbox(), never);
     expect(grade.points.earned).toBe(100);
   });

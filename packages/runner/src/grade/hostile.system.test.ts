@@ -64,14 +64,18 @@ test('an endless loop in a handler fails its milestone and the later ones, but n
 
 test('the memory limit stops code that creates objects endlessly', async () => {
   const bomb = 'const all: number[][] = []; for (;;) all.push(new Array(100_000).fill(1));';
-  expect(await problemOf(appendToReference(bomb), { heapMb: 128 })).toContain('ran out of memory while it loaded');
+  expect(await problemOf(appendToReference(bomb), { heapMb: 128, timeMs: 60_000 })).toContain(
+    'ran out of memory while it loaded',
+  );
 });
 
 test.runIf(process.platform === 'linux')(
   'the memory limit also includes buffers, which are outside the heap',
   async () => {
     const bomb = 'const all: Uint8Array[] = []; for (;;) all.push(new Uint8Array(10_000_000).fill(1));';
-    expect(await problemOf(appendToReference(bomb), { heapMb: 96 })).toContain('ran out of memory while it loaded');
+    expect(await problemOf(appendToReference(bomb), { heapMb: 96, timeMs: 60_000 })).toContain(
+      'ran out of memory while it loaded',
+    );
   },
 );
 
