@@ -4,7 +4,6 @@ import { failureTrace, maxTraceLines, type Outcome } from '@weekend/grading';
 import { GradingThread } from '@weekend/grading/grading-thread';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
-import { tagsOfVariant } from '@weekend/grading/solution.suite';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
 
@@ -16,7 +15,7 @@ afterAll(() => thread.end());
 const suite = await loadSuite('concurrency');
 const mutants = findMutants(import.meta.dirname);
 
-test('the reference passes every milestone with every seed', { tags: ['release'] }, async () => {
+test('the reference passes every milestone with every seed', async () => {
   for (const seed of [1, 2, 3]) expect(await failures('concurrency.ts', seed)).toEqual({});
 });
 
@@ -41,7 +40,6 @@ describe('mutants', () => {
   // Tests every eighth mutant, because all milestones report failures in the same way.
   test.for(rows.filter((_, i) => i % 8 === 0 && !mutants[i]?.neverReturns))(
     '%s has a short trace in every milestone that finds it',
-    { tags: ['release'] },
     async ([name, milestone]) => {
       for (const { id } of suite.milestones) hasShortStory(await grade(`mutants/${milestone}/${name}.ts`, id));
     },
@@ -54,8 +52,8 @@ describe('mutants', () => {
 });
 
 describe('unusual but correct solutions', () => {
-  for (const [i, name] of variants().entries())
-    test(`${name} passes every milestone`, { tags: tagsOfVariant(i) }, async () => {
+  for (const name of variants())
+    test(`${name} passes every milestone`, async () => {
       expect(await failures(`variants/${name}.ts`, 1)).toEqual({});
     });
 });

@@ -8,7 +8,6 @@ import { failureTrace, maxTraceLines, type Outcome } from '@weekend/grading';
 import { GradingThread } from '@weekend/grading/grading-thread';
 import { listFolder } from '@weekend/grading/list-folder';
 import { findMutants } from '@weekend/grading/mutants';
-import { tagsOfVariant } from '@weekend/grading/solution.suite';
 import { loadSuite } from '@weekend/grading/suites';
 import { afterAll, describe, expect, test } from 'vitest';
 
@@ -20,7 +19,7 @@ const mutants = findMutants(import.meta.dirname);
 
 const stub = join(import.meta.dirname, '../../exercises/06-log-store/log-store.ts');
 
-test('the reference passes every milestone', { tags: ['release'] }, async () => {
+test('the reference passes every milestone', async () => {
   expect(await failures(here('log-store.ts'), 1_000)).toEqual({});
 });
 
@@ -45,7 +44,6 @@ describe('mutants', () => {
   // Tests every fourth mutant, because all milestones report failures in the same way.
   test.for(quick.filter((_, i) => i % 4 === 0))(
     '$name has a short trace in every milestone that finds it',
-    { tags: ['release'] },
     async ({ file }) => {
       for (const outcome of Object.values(await gradeAll(file, 10))) hasShortStory(outcome);
     },
@@ -58,8 +56,8 @@ describe('mutants', () => {
 });
 
 describe('unusual but correct solutions', () => {
-  for (const [i, name] of variants().entries())
-    test(`${name} passes every milestone`, { tags: tagsOfVariant(i) }, async () => {
+  for (const name of variants())
+    test(`${name} passes every milestone`, async () => {
       expect(await failures(here(`variants/${name}.ts`), 100)).toEqual({});
     });
 });

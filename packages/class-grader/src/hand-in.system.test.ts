@@ -1,5 +1,4 @@
 /** Tests the hand-in that the manual describes: a ZIP file of the folder `exercises` of an installed clone. */
-// @module-tag release
 import { cpSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';

@@ -1,5 +1,4 @@
 /** Tests what the mentor's page draws for given states of a table. */
-// @module-tag release
 
 import { openBoard } from '@weekend/progress-board/server';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';

@@ -82,7 +82,7 @@ test('--lang and --plain work at any position, except after --', () => {
   );
 });
 
-test.each(['en', 'ja'])('in %s, only commands are wider than 80 columns', async (lang) => {
+test.each(['en', 'ja'])('in %s, only commands are wider than 80 columns', { tags: ['release'] }, async (lang) => {
   // `hint` records the hints that it shows, so it runs in a copy.
   const copy = join(copyRepository(), 'packages/cli/bin/weekend.js');
   const outputs = await Promise.all([
@@ -95,7 +95,7 @@ test.each(['en', 'ja'])('in %s, only commands are wider than 80 columns', async 
       expect(displayWidth(line), line).toBeLessThanOrEqual(80);
 });
 
-test('the last hint offers the reference solution only if that has the milestone', async () => {
+test('the last hint offers the reference solution only if that has the milestone', { tags: ['release'] }, async () => {
   const copy = join(copyRepository(), 'packages/cli/bin/weekend.js');
   const lastHint = async (milestone: string) =>
     (await promisify(execFile)(process.execPath, [copy, 'hint', 'election', milestone, '--all'])).stdout;

@@ -1,5 +1,4 @@
 /** Tests a room whose students all share one address. The clock of the rate limits moves only when a test moves it. */
-// @module-tag release
 // @module-tag isolated
 
 import { once } from 'node:events';

@@ -80,7 +80,7 @@ async function recordTicks(page: Page): Promise<() => Promise<string[]>> {
   return () => seen.jsonValue();
 }
 
-describe('a broken file misleads on no screen', { tags: ['browser', 'tmux', 'release'], timeout: 600_000 }, () => {
+describe('a broken file misleads on no screen', { tags: ['browser', 'tmux'], timeout: 600_000 }, () => {
   let whole: Whole;
   let browser: Browser;
   let context: Awaited<ReturnType<Browser['newContext']>>;

@@ -7,7 +7,7 @@ import { findFreePorts } from '@weekend/cluster/ports';
 import { copyRepository } from '@weekend/workshop/testing/repository-copy';
 import { expect, onTestFinished, test } from 'vitest';
 import { listCommandNames } from '../testing/command-names.ts';
-import { hasModuleTag } from './test-run/tags.ts';
+import { firstTierFiles } from './test-run/first-tier.ts';
 
 /**
  * A command, its exit code, and a part of its output. A command that `continues` runs until the walk ends.
@@ -16,7 +16,7 @@ import { hasModuleTag } from './test-run/tags.ts';
 type Row = readonly [line: string, code: number | 'continues', output: RegExp];
 
 const wrong = '--submission solutions/03-election/mutants/majority/counts-refusals.ts';
-const inClass = 'class --stage election --no-docker';
+const inClass = 'class --stage coordinates --no-docker';
 
 const walks: Record<string, readonly Row[]> = {
   'a student': [
@@ -30,7 +30,7 @@ const walks: Record<string, readonly Row[]> = {
     [`replay election --milestone majority ${wrong}`, 1, /✘/],
     [`why election ${wrong}`, 1, /Two leaders/],
     [`diff election --against reference ${wrong}`, 1, /^\+ /m],
-    ['quiz election --cards 1 --answers --submission class/ada/election.ts', 0, /Card 1/],
+    ['quiz election --cards 1 --answers --submission solutions/03-election/election.ts', 0, /Card 1/],
     ['try membership --submission solutions/08-membership/membership.ts', 0, /✔/],
     ['unlock election --yes', 0, /election/],
     ['catch-up election', 0, /reference/],
@@ -43,7 +43,7 @@ const walks: Record<string, readonly Row[]> = {
     ['secret split history.json --lineup reference', 0, /shares/],
     ['secret combine shares/share-1.txt shares/share-2.txt shares/share-3.txt --lineup reference', 0, /"invoke"/],
     ['bench grade coordinates --runs 1', 0, /coordinates/],
-    ['bench watch --saves 1', 0, /\d ms/],
+    ['bench watch --stage coordinates --saves 1', 0, /\d ms/],
     ['bench cluster --nodes 1 --seconds 1 --fail-overs 0 --no-etcd', 0, /\d ms/],
   ],
   'a mentor': [
@@ -73,6 +73,7 @@ const walks: Record<string, readonly Row[]> = {
     ['cluster stop', 0, /its data is kept/],
     ['cluster down --yes', 0, /its data deleted/],
     ['cluster scenario steady --nodes 3 --lineup reference --timeout-factor 2', 0, /is linearizable/],
+    ['cluster simulate --lineup reference --seeds 1', 0, /✔/],
   ],
   'a gossip member': [
     ['gossip join --listen 127.0.0.1:PORT --name NAME --lineup reference', 'continues', /gossip leave/],
@@ -80,17 +81,16 @@ const walks: Record<string, readonly Row[]> = {
     ['gossip event deploy --name NAME', 0, /deploy/],
     ['gossip rtt NAME --name NAME', 0, /ms/],
     ['gossip leave --name NAME', 0, /left/],
+    ['gossip scenario join --lineup reference --base-port PORT', 0, /✔/],
   ],
 };
 
 /** These commands take long, and another file of the first tier starts them. */
 const startedElsewhere: Record<string, string> = {
   workbench: 'packages/tools/e2e/one-tab.system.test.ts',
-  site: 'packages/workbench/e2e/site/site.system.test.ts',
+  site: 'packages/workbench/e2e/site/first-page.system.test.ts',
   kit: 'packages/tools/src/keep-files.system.test.ts',
-  'class gradescope': 'packages/cli/src/kit/gradescope.system.test.ts',
-  'cluster simulate': 'packages/cli/src/cluster/simulate.system.test.ts',
-  'gossip scenario': 'packages/cli/src/gossip/scenario.system.test.ts',
+  'class gradescope': 'packages/tools/src/keep-files.system.test.ts',
 };
 
 test('each command has a row, or a file in the first tier', async () => {
@@ -98,7 +98,7 @@ test('each command has a row, or a file in the first tier', async () => {
   const lines = [...rowLines, ...Object.keys(startedElsewhere)].map((line) => `weekend ${line} `);
   const names = await listCommandNames();
   expect(names.filter((name) => !lines.some((line) => line.startsWith(`${name} `)))).toEqual([]);
-  expect(Object.values(startedElsewhere).filter((file) => hasModuleTag(file, 'release'))).toEqual([]);
+  expect(firstTierFiles).toEqual(expect.arrayContaining(Object.values(startedElsewhere)));
 });
 
 test.for(Object.entries(walks))('the commands of %s work', async ([, rows]) => {
@@ -124,8 +124,8 @@ test.for(Object.entries(walks))('the commands of %s work', async ([, rows]) => {
 
 function createFolder(): string {
   const folder = copyRepository();
-  for (const path of ['class/ada', 'exercises/03-election'])
-    cpSync(join(folder, 'solutions/03-election/election.ts'), join(folder, path, 'election.ts'));
+  cpSync(join(folder, 'solutions/03-election/election.ts'), join(folder, 'exercises/03-election/election.ts'));
+  cpSync(join(folder, 'solutions/10-coordinates/coordinates.ts'), join(folder, 'class/ada/coordinates.ts'));
   const history = ['invoke', 'ok'].map((type) => ({ process: 0, type, f: 'write', value: 1 }));
   writeFileSync(join(folder, 'history.json'), JSON.stringify(history));
   return folder;

@@ -1,5 +1,4 @@
 /** Runs a copy of the repository as on a Mac, as far as Linux can imitate one: behind a link, and with the files of Finder. */
-// @module-tag release
 
 import { execFile, execFileSync } from 'node:child_process';
 import { cpSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';

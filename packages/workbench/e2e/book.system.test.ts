@@ -1,5 +1,4 @@
 /** Tests what a reader of the book sees beside the editor, and after leaving a chapter or returning to it. */
-// @module-tag release
 
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { BookIndex } from '../server/http-types.ts';

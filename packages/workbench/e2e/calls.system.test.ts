@@ -1,5 +1,4 @@
 /** Tests the values of each call in the editor of the local workbench. */
-// @module-tag release
 
 import { afterAll, beforeAll, describe, test } from 'vitest';
 import { checkCalls, checkCallsWithoutEvents, checkLongRun, checkScrolling } from './follow-calls.ts';

@@ -1,5 +1,4 @@
 /** Tests that the texts of a picture show no markup, and that a caption appears only where it is true. */
-// @module-tag release
 
 import { globSync, rmSync } from 'node:fs';
 import { join } from 'node:path';

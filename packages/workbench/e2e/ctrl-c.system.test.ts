@@ -1,5 +1,4 @@
 /** Tests that Ctrl-C also stops the cluster, even while a grade is running. */
-// @module-tag release
 
 import { expect, test } from 'vitest';
 import { openWhole } from './whole-repository.ts';

@@ -1,5 +1,4 @@
 /** Tests what the pages say after a student has deleted a reference solution. */
-// @module-tag release
 
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** Tests the exported files of a run, and that the exported page works without a server. */
-// @module-tag release
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,4 @@
 /** Tests the pages in a browser that reaches them at `https://localhost:PORT`, as a cloud editor forwards them. */
-// @module-tag release
 
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';

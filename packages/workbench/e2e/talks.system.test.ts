@@ -1,5 +1,4 @@
 /** Turns through each of the mentor's talks on a projector of 1280×720. */
-// @module-tag release
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,4 @@
 /** Checks that the figures in docs/figures are up to date, and that the simulations agree with the published results. */
-// @module-tag release
 
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

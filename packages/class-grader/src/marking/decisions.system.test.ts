@@ -1,5 +1,4 @@
 /** Tests that a teacher's decision lasts, and that the suggested overrides end their questions. */
-// @module-tag release
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,5 +1,4 @@
 /** Tests the gradebook with generated terms. `testing/generated-terms-main.ts` checks more of them. */
-// @module-tag release
 
 import { test } from 'vitest';
 import { checkTerms } from '../../testing/generated/property.ts';

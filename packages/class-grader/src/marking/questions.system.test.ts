@@ -1,5 +1,4 @@
 /** Tests which marks are certain, and which rules and exceptions count by default. */
-// @module-tag release
 import { readFileSync, rmSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSmallClass, forFiles, solution } from '../../testing/small-class.ts';

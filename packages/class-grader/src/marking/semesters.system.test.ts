@@ -1,5 +1,4 @@
 /** Tests generated semesters. `testing/semester-model.ts` calculates each expected mark without the grader. */
-// @module-tag release
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';

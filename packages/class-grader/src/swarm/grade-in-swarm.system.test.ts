@@ -1,5 +1,4 @@
 /** Tests `class grade --swarm` with an imitated engine: the marks equal those of one machine, or the run names the cause. */
-// @module-tag release
 // @module-tag isolated
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Tests that the terminal leads a student from a wrong file to the end of the first weekend. */
-// @module-tag release
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

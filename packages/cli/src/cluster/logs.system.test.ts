@@ -1,5 +1,4 @@
 /** Tests `cluster logs` with a real node. */
-// @module-tag release
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,4 @@
 /** Tests `cluster up --protocol` with a real Docker engine. */
-// @module-tag release
 
 import { spawnSync } from 'node:child_process';
 import { copyFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Runs the commands of step 9 of stage 99 with Docker Compose, on the volumes that the README's demo has left. */
-// @module-tag release
 
 import { execFile } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';

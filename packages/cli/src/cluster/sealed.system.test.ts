@@ -1,5 +1,4 @@
 /** Tests that the commands of a sealed cluster report its true state. */
-// @module-tag release
 
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Tests what the commands report about a cluster, in an environment with a proxy. */
-// @module-tag release
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,4 @@
 /** Tests `--submission` of a cluster and of the generator, without Docker. */
-// @module-tag release
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';

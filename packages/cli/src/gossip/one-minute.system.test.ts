@@ -1,5 +1,3 @@
-// @module-tag release
-
 import { expect, test } from 'vitest';
 import { startAgent, startStudent, waitForAll } from '../../testing/serf-cluster.ts';
 

@@ -1,5 +1,4 @@
 /** Tests the reports of whole files with typical mistakes, in other designs than the reference solutions. */
-// @module-tag release
 
 import { readFileSync } from 'node:fs';
 import { submission } from '@weekend/workshop/testing/submissions';

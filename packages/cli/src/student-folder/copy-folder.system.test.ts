@@ -1,5 +1,4 @@
 /** Tests which of a mentor's files reach the students. */
-// @module-tag release
 
 import { cpSync, globSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** Follows the first weekend in a real terminal, and continues into the second one, with one `watch` and only the keys that it offers. */
-// @module-tag release
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -1,5 +1,4 @@
 /** Tests `weekend bench cluster`: a measurement, and the messages for invalid options. */
-// @module-tag release
 
 import { readdirSync } from 'node:fs';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';

@@ -1,5 +1,4 @@
 /** Tests gossip between containers, whose IP addresses change during a partition. */
-// @module-tag release
 
 import { expect, test } from 'vitest';
 import { expectMembers, startGossipCluster } from '../../testing/gossip-cluster.ts';

@@ -1,5 +1,4 @@
 /** Compares the HTTP API with a real Consul. `COMPARED_REQUESTS=10000` sends more random requests. */
-// @module-tag release
 
 import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,4 @@
 /** Tests the real `consul` command and OpenTofu against a cluster whose leader is killed meanwhile. */
-// @module-tag release
 
 import { execFile } from 'node:child_process';
 import { writeFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Runs the soak test for a few seconds on real processes. */
-// @module-tag release
 
 import { neverAborted } from '@weekend/system/wait-until';
 import { mainPathFiles } from '@weekend/workshop/testing/main-path-files';

@@ -46,7 +46,7 @@ test('each card changes another line, and only the changed file does harm in its
   expect(await cardsOf(2)).not.toEqual(cards);
 });
 
-test('no two cards of stage 03 have the same run, and none has a read', { tags: ['release'] }, async () => {
+test('no two cards of stage 03 have the same run, and none has a read', async () => {
   const runs = (await cardsOf(1, 12)).map(({ run }) => run.moves);
   expect(runs.length).toBeGreaterThan(5);
   expect(runs).toEqual([...new Set(runs)]);

@@ -1,5 +1,3 @@
-// @module-tag release
-
 import { type Film, filmTable, flightMs, formatCaption, restMs } from '@weekend/trace-view/film';
 import { describe, expect, test } from 'vitest';
 import { findFalseSentences } from '../../testing/claims.ts';

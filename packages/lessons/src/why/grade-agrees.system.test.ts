@@ -3,7 +3,6 @@
  * its mistake is no convention. Takes the grades from `points.txt` and `reports.txt`, which other tests compare with the suites.
  * Stage 08 has no search, and all of its milestones belong to the main path.
  */
-// @module-tag release
 
 import { readFileSync } from 'node:fs';
 import { defaultRandomOptions, type Milestone, runMilestoneSafely } from '@weekend/grading/milestones';

@@ -1,5 +1,4 @@
 /** Tests the base image that is made from this machine's Node.js. */
-// @module-tag release
 
 import { execFileSync } from 'node:child_process';
 import { expect, onTestFinished, test } from 'vitest';

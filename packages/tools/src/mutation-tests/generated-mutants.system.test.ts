@@ -1,5 +1,4 @@
 /** Tests each suite with a sample of the mutants that are generated from its reference. The sample is always the same. */
-// @module-tag release
 
 import { builtInStages } from '@weekend/workshop/stages';
 import { afterAll, expect, test } from 'vitest';

@@ -1,5 +1,4 @@
 /** Grades a seeded sample of each table of points again. The workflow of a release grades all lines. */
-// @module-tag release
 
 import { Random } from '@weekend/simulator';
 import { builtInStages } from '@weekend/workshop/stages';

@@ -1,5 +1,4 @@
 /** Runs `npm run new-stage` in a copy of the repository with its own installation, and uses the new stage. */
-// @module-tag release
 
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Tests the installation of this repository from its Git URL. npm builds the packages on the user's computer. */
-// @module-tag release
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,4 @@
 /** Tests `@weekend/checkers` and `@weekend/client` as users install them: from the packed files. */
-// @module-tag release
 
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,4 @@
 /** Measures both sides of the rule for reports: a wrong edit gets one unasked, and a correct edit gets no ✘. */
-// @module-tag release
 import { readFileSync } from 'node:fs';
 import { firstScreen } from '@weekend/cli/first-screen';
 import { formatOwnGrade, gradeOfOutcomes } from '@weekend/cli/last-screen';

@@ -14,7 +14,6 @@ async function measure(...options: Parameters<typeof measureSlips>): Promise<Sli
 
 test('a slip is reported in its step, with its line and its harm', {
   timeout: 600_000,
-  tags: ['release'],
 }, async () => {
   const results = await measure(slips.slice(0, 30), { reports: 10, searches: 4 });
   expect(results.filter(({ report }) => report?.showsHarm !== undefined)).toHaveLength(4);
@@ -26,7 +25,6 @@ const later = guidedStages.filter((stage) => !mainPathStages.includes(stage));
 
 test('a slip in each later stage is reported in its step, with its line', {
   timeout: 600_000,
-  tags: ['release'],
 }, async () => {
   const results: SlipResult[] = [];
   for (const stage of later) {

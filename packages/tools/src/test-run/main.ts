@@ -38,7 +38,7 @@ const command: Command = new Command('npm test --')
       .conflicts('all'),
   )
   .option('--only <names...>', 'Run only these test files or steps. A failed run prints their names')
-  .option('--no-release', 'Leave out the second tier: the tests with the tag `release`')
+  .option('--no-release', 'Leave out the second tier, which has most system tests')
   .addOption(new Option('--only-release', 'Leave out the first tier').conflicts('release'))
   .option('--house-rules', 'Add the house rules, such as complete Japanese and the limits on words')
   .option('--no-skips', 'Count a skipped test as a failure')

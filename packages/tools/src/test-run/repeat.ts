@@ -23,7 +23,7 @@ export function failUntestedNames(
   if (results.some(({ kind }) => kind === 'failed')) return [];
   const tested = results.some(({ kind }) => kind === 'passed') ? [idOfStep(step), ...testedFiles] : [];
   const reason =
-    'No test ran: each was skipped or left out.\nThe tag `house-rules` needs --house-rules, --no-release leaves out the tag `release`, and --only-release needs it.';
+    'No test ran: each was skipped or left out.\nThe tag `house-rules` needs --house-rules, --no-release leaves out the second tier, and --only-release the first.';
   return namesOfStep(step)
     .filter((name) => names.includes(name) && !tested.includes(name))
     .map((name) => ({ kind: 'failed', name, reason }));

@@ -61,10 +61,19 @@ test('a skipped test stays skipped only for an allowed cause', () => {
 
 test('a test counts as skipped only if its tier runs', () => {
   const assertionResults = [one('skipped', ['release']), one('skipped', ['docker'])];
-  const report = { name: 'a.ts', startTime: 0, endTime: 1, status: 'passed', message: '', assertionResults };
+  const report = {
+    name: join(root, 'a.ts'),
+    startTime: 0,
+    endTime: 1,
+    status: 'passed',
+    message: '',
+    assertionResults,
+  };
   const causes = new Map([['docker', 'no Docker']]);
   const resultsIn = (tier: Tier) => resultsOfFile(report, causes, { tier, hasHouseRules: false });
   expect(resultsIn('first')).toMatchObject([{ kind: 'skipped', cause: 'no Docker' }]);
   expect(resultsIn('second')).toMatchObject([{ kind: 'skipped', cause: 'see a.ts' }]);
   expect(resultsIn('both')).toMatchObject([{ kind: 'skipped' }, { kind: 'skipped' }]);
+  report.name = join(root, 'new.system.test.ts');
+  expect([resultsIn('first').length, resultsIn('second').length]).toEqual([0, 2]);
 });

@@ -31,7 +31,7 @@ const maxReasonLines = 20;
 export function resultsOfFile(report: FileReport, causes: ReadonlyMap<string, string>, filter: TagFilter): Result[] {
   const file = pathOf(report);
   // Vitest reports the tests that a filter has left out as skipped.
-  const selected = report.assertionResults.filter(({ tags }) => passesFilter(tags, filter));
+  const selected = report.assertionResults.filter(({ tags }) => passesFilter(file, tags, filter));
   const results = selected.map(({ fullName, status, tags, failureMessages }): Result => {
     const name = `${file}: ${fullName}`;
     if (status === 'passed') return { kind: 'passed' };

@@ -5,11 +5,19 @@ import { join } from 'node:path';
 import { root } from '@weekend/system/paths';
 import { expect, onTestFinished, test } from 'vitest';
 
-const listFiles = (folder: string, ...args: string[]): string =>
-  execFileSync(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), 'list', ...args, '--filesOnly'], {
+const runVitest = (folder: string, ...args: string[]): string =>
+  execFileSync(process.execPath, [join(root, 'node_modules/vitest/vitest.mjs'), ...args], {
     cwd: join(root, folder),
     encoding: 'utf8',
   });
+
+const listFiles = (folder: string, ...args: string[]): string => runVitest(folder, 'list', ...args, '--filesOnly');
+
+test('the filter of the second tier runs a file without tags, unless the first tier lists it', () => {
+  const args = ['storage/small-file.system', 'storage/data-format.system', '--tags-filter=release', '--reporter=tap'];
+  const results = runVitest('.', 'run', ...args).match(/^ok .*/gm);
+  expect(results?.filter((line) => !line.includes('# SKIP'))).toEqual([expect.stringContaining('small-file')]);
+});
 
 test.each([[[]], [['--maxWorkers', '1']]])('in the root, the arguments %j select no system test', (args) => {
   const files = listFiles('.', ...args);

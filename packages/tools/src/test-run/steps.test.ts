@@ -2,7 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '@weekend/system/paths';
 import { expect, test } from 'vitest';
-import { longFiles } from '../../testing/long-first.ts';
+import { longFiles } from '../../testing/sequencer.ts';
+import { firstTierFiles } from './first-tier.ts';
 import { longParts, type Part, planSteps, type Step } from './steps.ts';
 import type { Tier } from './tags.ts';
 import { findTestFiles, kindOfTest } from './test-files.ts';
@@ -41,9 +42,9 @@ test('the GitHub workflow has a job for each part', () => {
   expect(read('.github/workflows/test.yml')).toContain(`part: [${longParts.join(', ')}]`);
 });
 
-test('the first tier leaves out a file of the second tier, but not a file with tests of both tiers', () => {
+test('the first tier has only the listed system files, which can also have tests of the second tier', () => {
   const firstTier = contentsOf(longParts, 'first');
-  expect(firstTier).not.toContain('packages/tools/src/macos.system.test.ts');
+  expect(firstTier.filter((name) => name.endsWith('.system.test.ts')).sort()).toEqual(firstTierFiles.toSorted());
   expect(firstTier).not.toContain('test:nodes');
   expect(contentsOf(['static'], 'first')).toEqual(['boundaries', 'unused']);
 
@@ -64,6 +65,6 @@ test('the long tests repeat the quick files with house rules, but no other quick
   expect(contentsOf(longParts)).not.toContain('packages/tools/testing/checks/manual-length.test.ts');
 });
 
-test('the files that start first exist', () => {
-  expect(longFiles.filter((file) => !files.includes(file))).toEqual([]);
+test('the files of the first tier, and those that start first, exist', () => {
+  expect([...firstTierFiles, ...longFiles].filter((file) => !files.includes(file))).toEqual([]);
 });

@@ -3,7 +3,8 @@ import { globSync, readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { dirname, join, sep } from 'node:path';
 import { root } from '@weekend/system/paths';
-import { formatFilter, hasModuleTag, type TagFilter } from './tags.ts';
+import { isInSecondTier } from './first-tier.ts';
+import { formatFilter, type TagFilter } from './tags.ts';
 import { checksExercises, kindOfTest } from './test-files.ts';
 
 /** The long tests consist of these parts. A CI system can run them on separate machines. */
@@ -30,7 +31,6 @@ export interface Scope {
 /** Returns lists of steps. The lists run in parallel, and the steps of one list in order. */
 export function planSteps(parts: readonly Part[], files: readonly string[], { isComplete, filter }: Scope): Step[][] {
   const { tier } = filter;
-  // A file of the second tier has no test of the first. But any file can have single tests of the second tier.
   const {
     quick = [],
     system = [],
@@ -39,11 +39,11 @@ export function planSteps(parts: readonly Part[], files: readonly string[], { is
     docker = [],
     browser = [],
   } = Object.groupBy(
-    files.filter((file) => tier !== 'first' || !hasModuleTag(file, 'release')),
+    files.filter((file) => tier !== 'first' || !isInSecondTier(file)),
     kindOfTest,
   );
   const { isolated = [], shared = [] } = Object.groupBy(system, (file) =>
-    hasModuleTag(file, 'isolated') ? 'isolated' : 'shared',
+    /^\/\/ @module-tag isolated$/m.test(read(file)) ? 'isolated' : 'shared',
   );
   const tests = (name: string, files: readonly string[], workers: number, ...options: string[]): Step => ({
     kind: 'tests',
@@ -56,12 +56,8 @@ export function planSteps(parts: readonly Part[], files: readonly string[], { is
   const inFirstTier = (part: Part, step: Step): readonly Step[] => (tier === 'second' ? [] : inPart(part, [step]));
   const ifComplete = (steps: readonly Step[]): readonly Step[] => (isComplete ? steps : []);
   // A quick run with nothing but Node.js skips the tests with a tag.
-  const quickFiles = parts.includes('quick')
-    ? quick
-    : inPart(
-        'other',
-        quick.filter((file) => /\btags\b|@module-tag/.test(read(file))),
-      );
+  const tagged = tier === 'second' ? [] : quick.filter((file) => /\btags\b|@module-tag/.test(read(file)));
+  const quickFiles = parts.includes('quick') ? quick : inPart('other', tagged);
   const pureTypes = script('types of the pure packages', `typecheck -- --concurrency=1 ${pureFilters().join(' ')}`);
   const otherNodes = script('equal grades on other versions of Node', 'test:nodes');
   const cores = availableParallelism();
@@ -77,9 +73,9 @@ export function planSteps(parts: readonly Part[], files: readonly string[], { is
     ],
     [
       tests('quick tests', quickFiles, cores, sharedModules),
-      tests('system tests', inPart('other', shared), cores, sharedModules),
-      // These tests only compute, so they use the time in which the other lists wait.
+      // The file of the mutants ends last. The other lists can use the free cores only while they are still running.
       tests('tests of the solutions', inPart('solutions', solutions), cores),
+      tests('system tests', inPart('other', shared), cores, sharedModules),
     ],
     [
       ...inFirstTier('quick', script('style', checksExercises() ? 'lint' : 'lint:framework')),

@@ -1,7 +1,5 @@
 /** Selects tests by their tags. The tag `release` puts a test into the second tier. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { root } from '@weekend/system/paths';
+import { isInSecondTier } from './first-tier.ts';
 
 export type Tier = 'first' | 'second' | 'both';
 
@@ -10,9 +8,11 @@ export interface TagFilter {
   readonly hasHouseRules: boolean;
 }
 
-/** Returns whether a test with these tags runs. */
-export const passesFilter = (tags: readonly string[], filter: TagFilter): boolean =>
-  listConditions(filter).every(({ tag, isPresent }) => tags.includes(tag) === isPresent);
+/** Returns whether a test of `file` with these tags runs. */
+export function passesFilter(file: string, tags: readonly string[], filter: TagFilter): boolean {
+  const all = isInSecondTier(file) ? [...tags, 'release'] : tags;
+  return listConditions(filter).every(({ tag, isPresent }) => all.includes(tag) === isPresent);
+}
 
 /** Returns the options with which Vitest applies the filter. */
 export const formatFilter = (filter: TagFilter): string[] =>
@@ -22,7 +22,3 @@ const listConditions = ({ tier, hasHouseRules }: TagFilter): { tag: string; isPr
   ...(tier === 'both' ? [] : [{ tag: 'release', isPresent: tier === 'second' }]),
   ...(hasHouseRules ? [] : [{ tag: 'house-rules', isPresent: false }]),
 ];
-
-/** Returns whether a file has the line with which Vitest gives a tag to all its tests. */
-export const hasModuleTag = (file: string, tag: 'release' | 'isolated'): boolean =>
-  readFileSync(join(root, file), 'utf8').split(/\r?\n/).includes(`// @module-tag ${tag}`);

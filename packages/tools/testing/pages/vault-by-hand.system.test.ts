@@ -20,7 +20,7 @@ vault() {
 }
 `;
 
-test('the block keeps the keys of each Vault, and stops at an error', { tags: ['release'] }, () => {
+test('the block keeps the keys of each Vault, and stops at an error', () => {
   const blocks = findCodeBlocks(readPage({ source: 'book/en/13-real-programs.md' }));
   const block = blocks.find(({ code }) => code.includes('operator init'))?.code ?? '';
   const cwd = temporaryFolder();

@@ -31,7 +31,7 @@ const scoreOf = ({ score, tests }: { score?: number; tests: { score: number }[] 
 
 test.for([{ course: undefined }, { course: 'stages: [concurrency]' }])(
   'with the course $course, a finished, a half-done and a wrong file get the same marks everywhere',
-  { tags: ['release'], timeout: 300_000 },
+  { timeout: 300_000 },
   async ({ course }) => {
     const marks = [100, 55.56, 44.44];
     const { run, json } = createClass(course);
