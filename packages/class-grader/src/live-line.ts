@@ -5,17 +5,14 @@ import type { Timeline } from './timeline.ts';
 
 /** Shows the file that has run longest, because a teacher wants to know what the run waits for. `count` begins the line. */
 export function drawLiveLine(timeline: Timeline, count: string): void {
-  const { running } = timeline;
-  if (!running[0]) return;
+  const [file] = timeline.running;
+  if (!file) return;
 
-  const { student, stage, milestone, startMs } = running[0];
+  const { student, stage, milestone, startMs } = file;
   const number = stage.milestones.findIndex(({ id }) => id === milestone) + 1;
-  const parts = [
-    ...(number > 0 ? [t('class-live-milestone', { number, count: stage.milestones.length })] : []),
-    formatElapsed(performance.now() - startMs),
-    ...(running.length > 1 ? [t('class-live-jobs', { count: running.length })] : []),
-  ];
-  redrawLine(`${count} ${student} · ${stage.name}`, ` · ${parts.join(' · ')}${formatRemaining(timeline)}`);
+  const place = number > 0 ? ` · ${t('class-live-milestone', { number, count: stage.milestones.length })}` : '';
+  const elapsed = formatElapsed(performance.now() - startMs);
+  redrawLine(`${count} ${student} · ${stage.name}`, `${place} · ${elapsed}${formatRemaining(timeline)}`);
 }
 
 /** Returns the end of a progress line. It is empty if there is no estimate. */

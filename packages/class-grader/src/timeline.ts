@@ -1,5 +1,6 @@
 /** Records when the grading of each file starts and ends, and estimates the remaining time from that. */
 import type { Stage } from '@weekend/workshop/stages';
+import type { StageResult } from './report/document.ts';
 
 export interface StartedFile {
   readonly student: string;
@@ -8,20 +9,23 @@ export interface StartedFile {
   /** The id of the running milestone. Missing while the file loads, and in a swarm, which returns only results. */
   milestone?: string;
   endMs?: number;
+  /** Whether grading ended early, for example because the file does not load. Its time says nothing about other files. */
+  hasProblem?: boolean;
 }
 
 /** Counts students instead of files, because one student's stages and two students' progress differ a lot in time. */
 const minStudentsForEstimate = 4;
 
 export class Timeline {
-  readonly #fileCount: number;
+  readonly #stages: readonly Stage[];
   readonly #jobs: number;
   readonly #started: StartedFile[] = [];
   #firstMilestoneMs: number | undefined;
 
-  constructor(fileCount: number, jobs: number) {
-    this.#fileCount = fileCount;
-    this.#jobs = Math.min(jobs, fileCount);
+  /** `stages`: the stage of each file, in the order of grading. */
+  constructor(stages: readonly Stage[], jobs: number) {
+    this.#stages = stages;
+    this.#jobs = jobs;
   }
 
   /** The files that are being graded, oldest first. */
@@ -30,44 +34,51 @@ export class Timeline {
   }
 
   /** Runs `grade`, which reports each milestone that begins, and returns its result. */
-  async record<Result>(
+  async record(
     student: string,
     stage: Stage,
-    grade: (onMilestone: (id: string) => void) => Promise<Result>,
-  ): Promise<Result> {
+    grade: (onMilestone: (id: string) => void) => Promise<StageResult>,
+  ): Promise<StageResult> {
     const file: StartedFile = { student, stage, startMs: performance.now() };
     this.#started.push(file);
-    try {
-      return await grade((id) => {
-        file.milestone = id;
-        this.#firstMilestoneMs ??= performance.now();
-      });
-    } finally {
-      file.endMs = performance.now();
-    }
+    const result = await grade((id) => {
+      file.milestone = id;
+      this.#firstMilestoneMs ??= performance.now();
+    });
+    file.endMs = performance.now();
+    file.hasProblem = result.kind !== 'graded' || result.grade.problem !== undefined;
+    return result;
   }
 
   /** Returns the time until the last file ends. Returns 0 without enough evidence, and if only overdue files remain. */
   estimateRemainingMs(): number {
-    const averageMs = this.#findAverageMs();
-    if (averageMs === undefined) return 0;
+    const sample = this.#findSample();
+    if (new Set(sample.map(({ student }) => student)).size < minStudentsForEstimate) return 0;
 
-    const busyMs = this.running.map((file) => Math.max(0, averageMs - this.#measureMs(file)));
-    const freeInMs = [...Array<number>(this.#jobs - busyMs.length).fill(0), ...busyMs];
-    // The jobs take the waiting files in turn. Without a waiting file, the newest running file ends last.
-    const waiting = this.#fileCount - this.#started.length;
-    const lastJobMs = freeInMs.at((waiting - 1) % this.#jobs) ?? 0;
-    return lastJobMs + Math.ceil(waiting / this.#jobs) * averageMs;
+    const byStage = Map.groupBy(sample, ({ stage }) => stage);
+    const averages = new Map([...byStage].map(([stage, files]) => [stage, this.#averageMs(files)]));
+    const overallMs = this.#averageMs(sample);
+    const expectedMs = (stage: Stage): number => averages.get(stage) ?? overallMs;
+    const remaining = [
+      ...this.running.map((file) => Math.max(0, expectedMs(file.stage) - this.#measureMs(file))),
+      ...this.#stages.slice(this.#started.length).map(expectedMs),
+    ];
+    // The jobs share the work, but one file runs in one job.
+    return Math.max(sum(remaining) / this.#jobs, ...remaining);
   }
 
-  /** Quick files end first, so the average includes only files that started before all running ones. */
-  #findAverageMs(): number | undefined {
-    const oldest = this.#started.findIndex(({ endMs }) => endMs === undefined);
-    const files = this.#started
-      .slice(0, oldest === -1 ? undefined : oldest)
-      .filter((file) => this.#measureMs(file) > 0);
-    if (new Set(files.map(({ student }) => student)).size < minStudentsForEstimate) return undefined;
-    return files.reduce((sum, file) => sum + this.#measureMs(file), 0) / files.length;
+  /** Returns the first files, up to the last one at which three quarters have ended. Later ones would be mostly quick files. */
+  #findSample(): StartedFile[] {
+    // A swarm reports no milestones, so the time of its first files includes its start.
+    const files = this.#started.slice(this.#firstMilestoneMs === undefined ? this.#jobs : 0);
+    let ended = 0;
+    let length = 0;
+    for (const [i, { endMs }] of files.entries()) if (endMs !== undefined && ++ended >= 0.75 * (i + 1)) length = i + 1;
+    return files.slice(0, length).filter((file) => !file.hasProblem && this.#measureMs(file) > 0);
+  }
+
+  #averageMs(files: readonly StartedFile[]): number {
+    return sum(files.map((file) => this.#measureMs(file))) / files.length;
   }
 
   /** Leaves out the time before the run's first milestone, because the first sandboxes start slowly. */
@@ -75,3 +86,5 @@ export class Timeline {
     return endMs - Math.max(startMs, this.#firstMilestoneMs ?? 0);
   }
 }
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
