@@ -5,7 +5,8 @@ import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { StateSummary } from '@weekend/process';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { defaultHoldTimeout, replyTimeout } from './limits.ts';
 import { deploy, openGateway } from './own-protocol.ts';
 import type { Message } from './own-raft/request.ts';
 
@@ -38,12 +39,12 @@ async function startNode(replies: Replies, description: StateSummary = withView)
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
 
+  const origin = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   async function call(method: string, path: string, body?: string | Uint8Array<ArrayBuffer>): Promise<string> {
-    const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}${path}`;
-    const response = await fetch(url, { method, body: body ?? null });
+    const response = await fetch(origin + path, { method, body: body ?? null });
     return `${response.status} ${await response.text()}`;
   }
-  return { call, sent, node };
+  return { call, sent, node, origin };
 }
 
 test('a put follows the hint, and each attempt has the same client and seq', async () => {
@@ -75,6 +76,11 @@ test('a get distinguishes an empty value from a missing key, and skips the reply
   expect(await call('GET', '/v1/kv/missing?raw')).toBe('404 ');
 });
 
+test.for(['a', 'a?raw', 'missing'])('a get of %s has the index that Consul’s clients require', async (path) => {
+  const { origin } = await startNode((_to, message) => [answer(message, message.key === 'a' ? 'x' : null)]);
+  expect((await fetch(`${origin}/v1/kv/${path}`)).headers.get('X-Consul-Index')).toBe('1');
+});
+
 test('a client continues with its next seq, but not after a restart of its node', async () => {
   const start = () => startNode((_to, message) => [answer(message)]);
   const first = await start();
@@ -86,10 +92,16 @@ test('a client continues with its next seq, but not after a restart of its node'
 });
 
 test('a put without an answer has an unknown result, and its client is not used again', async () => {
-  const { call, sent } = await startNode((_to, message) => (message.key === 'lost' ? [] : [answer(message)]));
-  const [put, get] = await Promise.all([call('PUT', '/v1/kv/lost', 'x'), call('GET', '/v1/kv/lost')]);
-  expect(put).toMatch(/^500 Cannot tell whether the put of "lost" was done/);
-  expect(get).toMatch(/^500 Cannot get "lost"/);
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const { call, sent } = await startNode((_to, message) => {
+    if (message.key !== 'lost') return [answer(message)];
+    vi.advanceTimersByTime(replyTimeout);
+    return [];
+  });
+  expect(await call('PUT', '/v1/kv/lost', 'x')).toMatch(/^500 Cannot tell whether the put of "lost" was done/);
+  expect(await call('GET', '/v1/kv/lost')).toMatch(/^500 Cannot get "lost"/);
+  expect(sent).toHaveLength((2 * defaultHoldTimeout) / replyTimeout);
   const clients = new Set(sent.map(({ client }) => client));
   expect(clients.size).toBe(2);
   await call('PUT', '/v1/kv/a', 'x');
@@ -101,6 +113,7 @@ test.for<[method: string, path: string, response: string, body?: Uint8Array<Arra
   ['PUT', '/v1/kv/a?cas=0', '501 Cannot use ?cas'],
   ['PUT', '/v1/kv/a?flags=1', '501 Cannot use ?flags'],
   ['GET', '/v1/kv/a?recurse', '501 Cannot use ?recurse'],
+  ['GET', '/v1/kv/?keys', '501 Cannot use ?keys'],
   ['GET', '/v1/kv/a?raw&index=3', '501 Cannot use ?index'],
   ['PUT', '/v1/kv/', '400 Missing key name'],
   ['PUT', '/v1/kv/a', '400 Cannot read the value', Uint8Array.of(0xff)],

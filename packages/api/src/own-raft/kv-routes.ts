@@ -9,7 +9,7 @@ import { defaultHoldTimeout } from '../limits.ts';
 import { readBody } from '../requests/body.ts';
 import { type ApiRequest, Router } from '../router.ts';
 import { parseKey, rawHeaders } from '../routes/kv-routes.ts';
-import { type ApiResponse, jsonResponse, pairAsJson, textResponse } from '../routes/responses.ts';
+import { type ApiResponse, jsonResponse, pairAsJson, readHeaders, textResponse } from '../routes/responses.ts';
 import type { Message } from './request.ts';
 
 type Operation = { op: 'get'; key: string } | { op: 'put'; key: string; value: string };
@@ -28,8 +28,7 @@ export function ownKvRoutes(node: NodeHandle<Shape>, ask: Ask): Router {
   const idleClients: { client: number; seq: number }[] = [];
 
   /** Repeats one request until a node answers it. Begins at this node, and follows hints. */
-  async function send({ parameters, outgoing }: ApiRequest, operation: Operation): Promise<Message> {
-    refuseUnsupported(parameters);
+  async function send({ outgoing }: ApiRequest, operation: Operation): Promise<Message> {
     // A counter would repeat the ids of other nodes, and those from before a restart.
     const { client, seq } = idleClients.pop() ?? { client: randomInt(2 ** 32, 2 ** 48), seq: 1 };
     const request = { kind: 'Request', client, seq, ...operation };
@@ -59,16 +58,18 @@ export function ownKvRoutes(node: NodeHandle<Shape>, ask: Ask): Router {
   }
 
   async function get(request: ApiRequest): Promise<ApiResponse> {
-    const key = parseKey(request.name);
+    const key = parseRequest(request);
     const { value } = await send(request, { op: 'get', key });
-    if (typeof value !== 'string') return textResponse(404, '');
-    if (request.parameters.has('raw')) return { status: 200, headers: { ...rawHeaders }, body: value };
+    // A reply has no index, but Consul's clients require the header.
+    const headers = readHeaders(1);
+    if (typeof value !== 'string') return textResponse(404, '', headers);
+    if (request.parameters.has('raw')) return { status: 200, headers: { ...headers, ...rawHeaders }, body: value };
     const bytes = Buffer.from(value).toString('latin1');
-    return jsonResponse([pairAsJson({ key, value: bytes, flags: 0, createIndex: 0, modifyIndex: 0 })]);
+    return jsonResponse([pairAsJson({ key, value: bytes, flags: 0, createIndex: 0, modifyIndex: 0 })], headers);
   }
 
   async function put(request: ApiRequest): Promise<ApiResponse> {
-    const key = parseKey(request.name);
+    const key = parseRequest(request);
     const body = await readBody(request.incoming);
     if (!isUtf8(body)) throw badRequest('Cannot read the value. Expected: text in UTF-8.');
     await send(request, { op: 'put', key, value: String(body) });
@@ -80,8 +81,9 @@ export function ownKvRoutes(node: NodeHandle<Shape>, ask: Ask): Router {
   return routes;
 }
 
-function refuseUnsupported(parameters: URLSearchParams): void {
-  const name = parameters.keys().find((each) => !supportedParameters.includes(each));
-  if (name !== undefined)
-    throw new HttpError(501, `Cannot use ?${name}: a Raft of stage 99 serves only a plain PUT and GET.\n`);
+/** Returns the key. Checks the options first, because a list of all keys names no key. */
+function parseRequest({ name, parameters }: ApiRequest): string {
+  const option = parameters.keys().find((each) => !supportedParameters.includes(each));
+  if (option === undefined) return parseKey(name);
+  throw new HttpError(501, `Cannot use ?${option}: a Raft of stage 99 serves only a plain PUT and GET.\n`);
 }
