@@ -1,9 +1,11 @@
-/** Chooses the advice for a node whose data is lost. `cluster replace` needs other nodes, so the only node needs a backup. */
+/** Chooses the advice for a node whose data is lost. Only some clusters can replace a node. */
 import { t } from '@weekend/messages/t';
+import { quoteArgument } from '@weekend/system/terminal/command-line';
 import { displaySource } from '@weekend/workshop/hand-in/copies';
 import type { Lineup } from '@weekend/workshop/lineup';
 import { adviceKey } from './attach/advice.ts';
 import { clusterCommand } from './cluster-command.ts';
+import { can } from './config/abilities.ts';
 import type { ClusterConfig } from './config/cluster-config.ts';
 import { listOwnFiles } from './config/cluster-lineup.ts';
 
@@ -21,8 +23,16 @@ export function warnOfOwnLogStore(lineup: Lineup, advice: string): string {
   return file ? `${t('data-may-be-intact', { file: displaySource(file) })}\n${advice}` : advice;
 }
 
-export function explainMissingData(config: ClusterConfig, node: string): string {
-  return hasOneNode(config)
-    ? t('only-node-data-missing', { node, advice: adviseRestore(config) })
-    : t('cluster-data-missing', { node, command: `${clusterCommand()} replace ${node}` });
+export function adviseOnLostData(config: ClusterConfig, node: string): string {
+  const { store, members } = can(config.lineup);
+  if (store && hasOneNode(config)) return adviseRestore(config);
+  if (members) return t(adviceKey('replace-node', config), { node, cluster: clusterCommand() });
+  return `${t('cannot-replace-node')} ${adviseDeletion(config)}`;
 }
+
+/** With the project's name, Compose also deletes the volumes that the file no longer lists. */
+export const adviseDeletion = (config: ClusterConfig): string =>
+  t(adviceKey('start-new-cluster', config), { cluster: clusterCommand(), project: quoteArgument(config.project?.name ?? '') });
+
+export const explainMissingData = (config: ClusterConfig, node: string): string =>
+  t('cluster-data-missing', { node, advice: adviseOnLostData(config, node) });

@@ -24,5 +24,16 @@ export function describeSystemError(error: unknown): string {
 export const lostDataAdvice =
   'If its data is lost, use "npx weekend cluster replace", or restore a backup if this is the only node. See docs/OPERATIONS.md.';
 
-/** Removes `lostDataAdvice`, for a command that knows the cluster and gives its own advice. */
-export const removeAdvice = (message: string): string => message.replace(` ${lostDataAdvice}`, '');
+/** Follows the error of a data folder that another protocol has written. */
+export const otherDataAdvice =
+  'Start the node as before, or delete the data. With Docker Compose, "docker compose down -v" deletes it.';
+
+const newClusterAdvice = 'This protocol cannot replace a node. Delete the data of all nodes, and start a new cluster.';
+
+/** Replaces the advice to run `cluster replace`, which refuses the nodes of `--protocol`. */
+export const adviseNewCluster = (message: string): string =>
+  message.replace(/(?<=\. )[^.]*"npx weekend cluster replace.*/, newClusterAdvice);
+
+/** Removes the advice about the data, for a command that knows the cluster and gives its own advice. */
+export const removeAdvice = (message: string): string =>
+  [lostDataAdvice, otherDataAdvice, newClusterAdvice].reduce((rest, each) => rest.replace(` ${each}`, ''), message);

@@ -84,6 +84,11 @@ test('the store and an own Raft refuse each other’s volumes, which keep their 
     expect(await succeed(second)).toContain('"docker compose down -v --remove-orphans"');
     expect((await run(up)).code).not.toBe(0);
     expect(await succeed('docker compose logs')).toMatch(/Cannot use the data folder .*"docker compose down -v"/);
+    const { code, output } = await run('npx weekend cluster status');
+    expect([code, output.match(/Cannot use the data folder|down -v|Continue with|your code/g)]).toEqual([
+      1,
+      ['Cannot use the data folder', 'down -v'],
+    ]);
 
     await succeed(first);
     await succeed(up);

@@ -21,10 +21,11 @@ const observe = (letters: string, term: number): NodeObservation[] =>
 function watchCluster({
   timeoutFactor = 1,
   log = '',
+  lineup = {},
   groups = async (): ReturnType<RunningCluster['groups']> => [],
 } = {}): (letters: string, seconds: number, term?: number) => Promise<string> {
   const cluster = {
-    config: { timeoutFactor, lineup: {} },
+    config: { timeoutFactor, lineup },
     groups,
     listChangedFiles: async (_ids): Promise<string[]> => [],
     readLog: (_id, _part): AsyncIterable<string> => Readable.from([log]),
@@ -82,9 +83,9 @@ test.for([
 });
 
 test('names both causes of leaders that keep changing, until a leader stays', async () => {
-  const keep = watchCluster();
+  const keep = watchCluster({ lineup: { election: 'exercises/03-election/election.ts' } });
   for (const term of [1, 2, 3]) expect(await keep('LFF', 2, term)).toBe('');
-  expect(await keep('FLF', 30, 4)).toMatch(/keeps changing.*code.*busy computer/s);
+  expect(await keep('FLF', 30, 4)).toMatch(/keeps changing.*computer is busy.*your code/s);
   expect(await keep('FLF', 1, 4)).toBe('');
 });
 
