@@ -32,7 +32,10 @@ export function adviseOnLostData(config: ClusterConfig, node: string): string {
 
 /** With the project's name, Compose also deletes the volumes that the file no longer lists. */
 export const adviseDeletion = (config: ClusterConfig): string =>
-  t(adviceKey('start-new-cluster', config), { cluster: clusterCommand(), project: quoteArgument(config.project?.name ?? '') });
+  t(adviceKey('start-new-cluster', config), {
+    cluster: clusterCommand(),
+    project: quoteArgument(config.project?.name ?? ''),
+  });
 
 export const explainMissingData = (config: ClusterConfig, node: string): string =>
   t('cluster-data-missing', { node, advice: adviseOnLostData(config, node) });

@@ -14,10 +14,11 @@ function check(text: string): Promise<void> {
   return requireProtocolExport(file);
 }
 
-test.for([`const own = ${handlers}`, 'export const own = { start() {}, onMessage() {} }', 'export function start() {}'])(
-  'refuses %s',
-  (text) => expect(check(text)).rejects.toThrow('main.ts exports no protocol'),
-);
+test.for([
+  `const own = ${handlers}`,
+  'export const own = { start() {}, onMessage() {} }',
+  'export function start() {}',
+])('refuses %s', (text) => expect(check(text)).rejects.toThrow('main.ts exports no protocol'));
 
 test.for([
   `export const wrongType: string = 1; export default ${handlers}`,
