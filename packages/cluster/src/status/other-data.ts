@@ -4,15 +4,12 @@ import { otherDataAdvice, removeAdvice } from '@weekend/process/start-error';
 import { can } from '../config/abilities.ts';
 import { adviseDeletion, adviseOnLostData } from '../lost-data.ts';
 import type { RunningCluster } from '../running-cluster.ts';
-import type { NodeObservation } from './cluster-status.ts';
+import type { Observations } from './cluster-status.ts';
 import { readCrashReason } from './crash.ts';
 import type { Problem } from './problem.ts';
 
 /** Also reads the logs of running nodes that do not respond, because Compose restarts a node of the store after each refusal. */
-export async function findOtherData(
-  cluster: RunningCluster,
-  now: readonly NodeObservation[],
-): Promise<Problem | undefined> {
+export async function findOtherData(cluster: RunningCluster, now: Observations): Promise<Problem | undefined> {
   const silent = now.filter(({ view }) => !view).map(({ id }) => id);
   const reasons = await Promise.all(silent.map((id) => readCrashReason(cluster, id)));
   const reason = reasons.find((each) => each?.includes(otherDataAdvice));

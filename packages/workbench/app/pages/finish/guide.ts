@@ -46,13 +46,6 @@ export class Guide {
     return this.#advance(() => restartNodes().then(() => ({ phase: 'put', value: '' })));
   }
 
-  /** Deletes the nodes. The result stays, as that of an earlier run. */
-  async end(endNodes: () => Promise<unknown>): Promise<void> {
-    this.isWaiting.value = true;
-    await endNodes().catch(({ message }: Error) => (this.failure.value = message));
-    this.isWaiting.value = false;
-  }
-
   /** Returns to the start, because the results so far belong to earlier code. An action that is under way gets a new result. */
   forgetProgress(resetNodes: () => Promise<void>): void {
     if (this.isWaiting.peek()) return;

@@ -12,11 +12,11 @@ export const StageDone: FunctionComponent<{ card: StageCard; isMain: boolean }> 
       ? { title: grade.numberedTitle(card.steps?.length ?? 0, last.title), href: linkToStep(card, last.id) }
       : describeStep({ kind: 'done', ownRaft: card });
   return (
-    <p class="row">
+    <>
       <strong>✔ {grade.stageDone(card.number, true)}</strong>
       <a class={isMain ? 'button primary' : undefined} href={href}>
         {title}
       </a>
-    </p>
+    </>
   );
 };
