@@ -28,7 +28,8 @@ export const lostDataAdvice =
 export const otherDataAdvice =
   'Start the node as before, or delete the data. With Docker Compose, "docker compose down -v" deletes it.';
 
-const newClusterAdvice = 'This protocol cannot replace a node. Delete the data of all nodes, and start a new cluster.';
+const newClusterAdvice =
+  'This protocol cannot replace a node. To start a new cluster, delete all data with "npx weekend cluster down", or with Compose "docker compose down -v".';
 
 /** Replaces the advice to run `cluster replace`, which refuses the nodes of `--protocol`. */
 export const adviseNewCluster = (message: string): string =>
