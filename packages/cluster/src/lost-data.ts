@@ -31,11 +31,10 @@ export function adviseOnLostData(config: ClusterConfig, node: string): string {
 }
 
 /** With the project's name, Compose also deletes the volumes that the file no longer lists. */
-export const adviseDeletion = (config: ClusterConfig): string =>
-  t(adviceKey('start-new-cluster', config), {
-    cluster: clusterCommand(),
-    project: quoteArgument(config.project?.name ?? ''),
-  });
+export function adviseDeletion(config: ClusterConfig): string {
+  const project = quoteArgument(config.project?.name ?? '');
+  return t(adviceKey('start-new-cluster', config), { cluster: clusterCommand(), project });
+}
 
 export const explainMissingData = (config: ClusterConfig, node: string): string =>
   t('cluster-data-missing', { node, advice: adviseOnLostData(config, node) });
