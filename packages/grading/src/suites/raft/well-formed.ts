@@ -72,6 +72,11 @@ function checkMessage(to: Address, message: Message): void {
     const { kind, chunk, chunkCount } = message;
     throw failure('invalid-message', { kind, json: formatValue(message), part: { chunk, chunkCount } });
   }
+  // The log has no term at a negative index, so a missing `prevLogTerm` is only a consequence.
+  if (message.kind === 'AppendEntries' && message.prevLogIndex < 0) {
+    const json = formatValue(message.prevLogIndex);
+    throw failure('invalid-message', { kind: message.kind, json, negative: 'prevLogIndex' });
+  }
   // The nodes' validation does not name the wrong field, and it leaves some fields of a reply to the client.
   if (!isValid || message.kind === 'Reply') checkFields(message.kind, messages[message.kind] ?? {}, message);
   if (!isValid) {
