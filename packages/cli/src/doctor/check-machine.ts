@@ -1,6 +1,8 @@
 /** Checks everything on this computer that the workshop uses. */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { t } from '@weekend/messages/t';
+import { tempVariable } from '@weekend/system/files/temp-folder';
 import { root } from '@weekend/system/paths';
 import { type Check, orNoReply } from './check.ts';
 import { conflicts } from './conflicts.ts';
@@ -38,7 +40,7 @@ export async function checkMachine(): Promise<Check[]> {
     clock(join(root, '.weekend')),
     fileEvents(),
     mayWrite('repository', join(root, '.weekend')),
-    mayWrite('temporary files', tmpdir()),
+    mayWrite('temporary files', tmpdir(), t('doctor-mend-temp', { variable: tempVariable })),
   ]);
   return checks.flat();
 }

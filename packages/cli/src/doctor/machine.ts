@@ -42,7 +42,8 @@ export function diskSpace(): Check {
 
 const enoughBytes = 65_536;
 
-export function mayWrite(name: string, folder: string): Check {
+/** `advice` replaces the command that gives the user the folder. */
+export function mayWrite(name: string, folder: string, advice?: string): Check {
   const file = join(folder, `.doctor-${process.pid}`);
   try {
     mkdirSync(folder, { recursive: true });
@@ -61,7 +62,7 @@ export function mayWrite(name: string, folder: string): Check {
       darwin: `sudo chown -R "$(id -un)" ${formatPath(folder)}`,
       win32: `icacls ${formatPath(folder)} /grant "${process.env.USERNAME}:F" /T`,
     });
-    return failed(name, true, t('doctor-may-not-write', { folder: displayPath(folder), code }), mend);
+    return failed(name, true, t('doctor-may-not-write', { folder: displayPath(folder), code }), advice ?? mend);
   }
 }
 

@@ -3,12 +3,12 @@
  * kit, which is a student's folder that runs without a network.
  */
 
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { didYouMean } from '@weekend/messages/did-you-mean';
 import { t } from '@weekend/messages/t';
 import { UserError } from '@weekend/system/errors';
+import { createTempFolder } from '@weekend/system/files/temp-folder';
 import { root } from '@weekend/system/paths';
 import { runProgram } from '@weekend/system/programs';
 import { extractSync } from 'tar';
@@ -59,7 +59,7 @@ function withPackage(name: string, version: string, platform: Platform, use: (fo
     use(installed);
     return;
   }
-  const temp = mkdtempSync(join(tmpdir(), 'weekend-kit-'));
+  const temp = createTempFolder('weekend-kit-');
   try {
     const packed = runProgram(
       'npm',

@@ -35,6 +35,7 @@ export const doctorWords = {
   'doctor-temporary': 'temporary files',
   'doctor-may-write': 'writable',
   'doctor-full': 'the disk of {folder} is full',
+  'doctor-mend-temp': 'Set the environment variable {variable} to a folder in which you can write',
   'doctor-mend-full': 'Delete files on that disk',
   'doctor-may-not-write': '{folder} cannot be written ({code})',
   'doctor-clock': 'clock',

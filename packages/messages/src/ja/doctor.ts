@@ -35,6 +35,7 @@ export const doctorWords = {
   'doctor-temporary': '一時ファイル',
   'doctor-may-write': '書き込めます',
   'doctor-full': '{folder} のディスクがいっぱいです',
+  'doctor-mend-temp': '環境変数 {variable} に、書き込めるフォルダーを指定してください',
   'doctor-mend-full': 'そこに空きを作ってください',
   'doctor-may-not-write': '{folder} に書き込めません（{code}）',
   'doctor-clock': '時計',

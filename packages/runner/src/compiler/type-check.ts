@@ -4,12 +4,12 @@
  */
 
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { tmpdir } from 'node:os';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { language } from '@weekend/messages/language';
 import { isSealed } from '@weekend/sealed/file';
+import { createTempFolder } from '@weekend/system/files/temp-folder';
 import { isFrameworkFile, root } from '@weekend/system/paths';
 import { decodeUnicode } from '@weekend/workshop/loader/decode-unicode';
 import { stripTypes } from '@weekend/workshop/parse-source';
@@ -188,7 +188,7 @@ async function inFolder<Result>(
   files: ReadonlyMap<string, string>,
   use: (folder: string) => Promise<Result>,
 ): Promise<Result> {
-  const folder = realpathSync(mkdtempSync(join(tmpdir(), 'weekend-')));
+  const folder = createTempFolder('weekend-');
   try {
     for (const [name, text] of files) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });

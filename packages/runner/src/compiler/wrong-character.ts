@@ -42,3 +42,7 @@ export function explainCharacter(text: string): string | undefined {
   const meant = toAscii(found);
   return /^[!-~]+$/.test(meant) ? problemText('compile-character', { found, code, meant }) : undefined;
 }
+
+/** Adds advice to the explanation of a syntax error if `source` has U+FFFD, which replaces each byte that is not valid UTF-8. */
+export const withEncodingAdvice = (explanation: string, source: string): string =>
+  source.includes('\ufffd') ? `${explanation} ${problemText('compile-encoding')}` : explanation;

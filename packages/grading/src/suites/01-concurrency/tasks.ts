@@ -94,6 +94,7 @@ async function checkRun(timed: Timed, runner: TaskRunner, plans: readonly Plan[]
     });
     return;
   }
+  check(plans.length > 0 || !call.running, 'empty-list-never-settles', { way });
   const value = call.value();
   if (unfinished >= 0 && tasks.started.size === 0) throw failure('task-never-called', { way }).at(call.end);
   if (unfinished >= 0) throw failure('returned-before-task', { way, task: unfinished + 1 }).at(call.end);

@@ -126,6 +126,11 @@ export const mistakes = {
     expected: `\`${way}\` waits until all tasks have finished, and then returns their results.`,
     hint: 'Does your function start every task, and await each of them before it returns?',
   }),
+  'empty-list-never-settles': ({ way }: Strings<'way'>) => ({
+    found: `The test called \`${way}\` with an empty list. \`${way}\` would wait forever.`,
+    expected: `\`${way}\` returns an empty array, because there is no task to wait for.`,
+    hint: 'Which line of your code ends the waiting? Does this line run if the list is empty, so that no task ever finishes?',
+  }),
   'task-never-called': ({ way }: Strings<'way'>) => ({
     found: `\`${way}\` returned, but it never called a task.`,
     expected: 'your code calls each task. A task is a function: `task()` starts it, and `task` alone does not.',

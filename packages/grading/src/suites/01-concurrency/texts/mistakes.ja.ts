@@ -117,6 +117,11 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'すべてのタスクが終わるまで待ってから、その結果を返します。',
     hint: 'すべてのタスクを開始し、戻る前にそのすべてを await していますか。',
   }),
+  'empty-list-never-settles': ({ way }) => ({
+    found: `テストは、空のリストで \`${way}\` を呼び出しました。\`${way}\` は、このままでは永久に待ち続けます。`,
+    expected: `待つタスクがないので、\`${way}\` は空の配列を返します。`,
+    hint: '待機を終わらせるのは、コードのどの行ですか。リストが空で、終わるタスクが 1 つもないときにも、その行は動きますか。',
+  }),
   'task-never-called': ({ way }) => ({
     found: `\`${way}\` は、タスクを 1 つも呼び出さずに戻りました。`,
     expected: '各タスクを呼び出します。タスクは関数です。`task()` で開始し、`task` だけでは開始しません。',
