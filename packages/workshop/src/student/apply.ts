@@ -29,7 +29,7 @@ export function apply(student: Student, event: StudentEvent, work: Work): Studen
       return withStart(student, event.stage, withRequestedReport(startOf(event.stage), event.milestone));
     case 'reset':
       // The reached step stays, because `undo` can restore the file.
-      return withStart(student, event.stage, { ...startOf(event.stage), passed: [], begun: [] });
+      return withStart(student, event.stage, { ...startOf(event.stage), passed: [], begun: [], failed: [] });
     case 'opened-hints': {
       const count = Math.min((student.hints[event.key] ?? 0) + event.count, event.total);
       return { ...student, hints: { ...student.hints, [event.key]: count } };
