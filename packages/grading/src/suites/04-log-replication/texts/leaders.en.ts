@@ -229,10 +229,13 @@ function explainLag(values: NeverSent): Omit<MistakeText, 'found'> {
 
 function describeLastMessage(node: string, follower: string, last: NeverSent['last']): string {
   if (last === null) return ` ${node} no longer sends messages to ${follower}.`;
-  return last
+  return isKnown(last)
     ? ` In its last message to ${follower}, ${node} sent ${content(last)}, with \`prevLogIndex\` ${last.prevLogIndex}.`
     : '';
 }
+
+/** Returns whether the student's code has sent this message. The framework turns an index that is NaN into 0. */
+export const isKnown = (last: NeverSent['last']): last is Append => Boolean(last?.count || last?.prevLogIndex);
 
 export const isMisorderedAsText = (lower: number, higher: number): boolean => String(lower) > String(higher);
 

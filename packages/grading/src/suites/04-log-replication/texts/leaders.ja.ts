@@ -4,7 +4,7 @@ import { list } from '../../../texts/japanese.ts';
 import type { MistakesTranslation, MistakeText } from '../../../texts/texts.ts';
 import { roles } from '../../raft/texts/ja.ts';
 import { content, describeSaved } from './followers.ja.ts';
-import { type leaders as en, isMisorderedAsText, type NeverSent } from './leaders.en.ts';
+import { type leaders as en, isKnown, isMisorderedAsText, type NeverSent } from './leaders.en.ts';
 
 export const leaders: MistakesTranslation<typeof en> = {
   'entry-not-saved': ({ node, log, saved }) => ({
@@ -112,7 +112,7 @@ export const leaders: MistakesTranslation<typeof en> = {
   'entry-never-sent': (values) => {
     const { node, follower, index, heartbeats, last } = values;
     return {
-      found: `リーダー ${node} のハートビート ${heartbeats} 回の後も、${follower} にはリーダーのエントリ ${index} がありません。${last ? `最後のメッセージは${content(last)}（\`prevLogIndex\` ${last.prevLogIndex}）でした。` : ''}${last === null ? `${follower} にはもうメッセージを送っていません。` : ''}`,
+      found: `リーダー ${node} のハートビート ${heartbeats} 回の後も、${follower} にはリーダーのエントリ ${index} がありません。${isKnown(last) ? `最後のメッセージは${content(last)}（\`prevLogIndex\` ${last.prevLogIndex}）でした。` : ''}${last === null ? `${follower} にはもうメッセージを送っていません。` : ''}`,
       ...explainLag(values),
     };
   },
