@@ -10,7 +10,9 @@ import type { ClusterConfig } from './config/cluster-config.ts';
 import { listOwnFiles } from './config/cluster-lineup.ts';
 
 /** Returns whether an error of a node says that its data folder is damaged, incomplete, or that of another node. */
-export const reportsLostData = (reason: string): boolean => /is damaged|is missing|it belongs to /.test(reason);
+export const reportsLostData = (reason: string): boolean =>
+  // An error while loading quotes the student's own text.
+  !reason.startsWith('Cannot load') && /is damaged|is missing|it belongs to /.test(reason);
 
 export const hasOneNode = ({ nodes }: ClusterConfig): boolean => nodes.length === 1;
 

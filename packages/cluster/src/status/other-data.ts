@@ -17,8 +17,10 @@ export async function findOtherData(cluster: RunningCluster, now: Observations):
 
   const { config } = cluster;
   const nodes = silent.filter((_, i) => reasons[i]?.includes(otherDataAdvice));
-  // A store can get a new node that finds an old volume. The advice must not delete the data of that store.
-  const hasRunningStore = can(config.lineup).members && now.some(({ view }) => view?.cluster != null && !view.summary);
+  // A store can get a new node that finds an old volume. The advice must not delete the data of that store, running or stopped.
+  const isStore = can(config.lineup).members;
+  const hasRunningStore = isStore && now.some(({ view }) => view?.cluster != null && !view.summary);
+  if (isStore && !hasRunningStore && nodes.length < silent.length) return undefined;
   const advice = hasRunningStore ? adviseOnLostData(config, String(nodes[0])) : adviseDeletion(config);
   const values = { nodes: nodes.join(', '), reason: removeAdvice(reason), advice };
   return { kind: 'other-data', message: t('diagnosis-other-data', values) };
