@@ -3,6 +3,10 @@ import type { Address, Shape } from '@weekend/protocol';
 import type { Packet, Random, Simulation } from '@weekend/simulator';
 import type { Request } from '../../../../../solutions/99-own-raft/own-raft.ts';
 import type { History } from './history.ts';
+import { limits } from './limits.ts';
+
+/** With long puts, a design that limits its messages in bytes needs several messages for a few entries. */
+export type Operation = Request['op'] | 'long put';
 
 export class Clients {
   /** All requests so far. */
@@ -11,6 +15,8 @@ export class Clients {
   repeatsRequests = false;
   /** Whether a client sends further requests. Otherwise, each request has a new client, which keeps reports short. */
   areReused = false;
+  /** How many more of the random requests can be long puts. */
+  longPutsLeft = 0;
   readonly #sim: Simulation<Shape>;
   readonly #random: Random;
   readonly #history: History;
@@ -30,10 +36,13 @@ export class Clients {
   /** Sends a new request. By default, only appends change x, so that one get shows each lost or repeated write. */
   send(
     node: Address,
-    op: Request['op'] = this.#random.pick(['append', 'append', 'append', 'put', 'get', 'get'] as const),
+    op: Operation = this.#chooseOperation(),
     key: string = op === 'put' || (op === 'get' && this.#random.happens(0.3)) ? 'y' : 'x',
     value?: string,
   ): Request {
+    // Few gets read z. A snapshot may keep the result of each get, and would outgrow the time for its transfer.
+    if (op === 'long put') return this.send(node, 'put', 'z', toValue(this.#writes++ % 26).repeat(limits.maxValue));
+
     const earlier = this.areReused ? this.#requests.find((each) => this.#history.countAnswers(each) > 0) : undefined;
     const client = earlier?.client ?? this.#requests.length + 1;
     const head = { kind: 'Request' as const, client, seq: (earlier?.seq ?? 0) + 1, key };
@@ -42,6 +51,13 @@ export class Clients {
     this.resend(node, request);
     this.sent.push(request);
     return request;
+  }
+
+  #chooseOperation(): Operation {
+    if (this.longPutsLeft === 0 || !this.#random.happens(0.4))
+      return this.#random.pick(['append', 'append', 'append', 'put', 'get', 'get'] as const);
+    this.longPutsLeft--;
+    return 'long put';
   }
 
   /** Sends a request again, also if it has been answered: the answer may be lost, or this copy may be late. */

@@ -1,16 +1,16 @@
 /** Steers one run, and causes its faults. It knows no message or timer of the student. */
 import type { Address, Millis, Shape } from '@weekend/protocol';
-import { type CompletedTurn, type Packet, Random, type Simulation } from '@weekend/simulator';
-import type { Request, View } from '../../../../../solutions/99-own-raft/own-raft.ts';
+import { type CompletedTurn, type Packet, Random, reliableNetwork, type Simulation } from '@weekend/simulator';
+import type { View } from '../../../../../solutions/99-own-raft/own-raft.ts';
 import type { SimulateOptions } from '../../run.ts';
 import { failure } from './check.ts';
-import { Clients } from './clients.ts';
+import { Clients, type Operation } from './clients.ts';
 import { isClient, Judge } from './judge.ts';
 import { limits } from './limits.ts';
 import type { AnyRaft } from './read-view.ts';
 
-/** Ends a run without a verdict, because the test cannot continue as it has planned. */
-export class RunAbandoned extends Error {}
+/** Ends a plot early. The faults then end, and the nodes must serve clients. */
+export class PlotEnded extends Error {}
 
 export class Driver {
   readonly judge = new Judge();
@@ -25,6 +25,10 @@ export class Driver {
   isLost: ((packet: Packet<Shape>) => boolean) | undefined;
   /** Runs after each event of `run` that calls a handler. */
   afterTurn: ((node: Address, turn: CompletedTurn<Shape>) => void) | undefined;
+  /** Runs after each handler call, and may only watch. `before`: the previous View of the node. */
+  observeCall: ((node: Address, turn: CompletedTurn<Shape>, before: View) => void) | undefined;
+  /** The plot ends after this number of handler calls. */
+  lastTurn: number = Number.POSITIVE_INFINITY;
   #last: { node: Address; turn: CompletedTurn<Shape> } | undefined;
   #second = { start: 0, turns: 0, arrivals: 0 };
   /** Whether the test has caused many calls at once. A correct design can then need many more, so their number fails no file. */
@@ -39,7 +43,10 @@ export class Driver {
       nodes: Object.fromEntries(nodes.map((node) => [node, this.judge.watch(raft, node)])),
       afterTurn: (node, sim, turn) => {
         this.#last = { node, turn };
-        return this.judge.afterTurn(node, sim, turn);
+        const before = this.view(node);
+        const broken = this.judge.afterTurn(node, sim, turn);
+        if (!broken) this.observeCall?.(node, turn, before);
+        return broken;
       },
     });
     this.clients = new Clients(this.sim, this.random, this.judge.history);
@@ -85,16 +92,20 @@ export class Driver {
     if (judge.failure) throw judge.failure;
     // `runSimulation` reports the handler's own error instead.
     if (sim.failure) throw new TypeError('A handler has thrown an error');
-    if (sim.now >= this.#second.start + 1_000)
-      this.#second = { start: sim.now, turns: sim.turns, arrivals: this.arrived.length };
+    if (sim.turns >= this.lastTurn) throw new PlotEnded('The probe has reached its moment');
+    if (sim.now >= this.#second.start + 1_000) this.#beginSecond();
     const calls = sim.turns - this.#second.turns;
     // Long logs make each call slow, so such a run ends earlier.
-    if (this.#hasBurst && calls > limits.callsPerSecond / 2) throw new RunAbandoned('A burst has caused many calls');
+    if (this.#hasBurst && calls > limits.callsPerSecond / 2) throw new PlotEnded('A burst has caused many calls');
     if (this.#hasBurst || calls <= this.maxCallsPerSecond) return;
 
     const isTimer = this.arrived.length - this.#second.arrivals < this.maxCallsPerSecond / 2;
     const node = this.leaderOf(sim.nodes) ?? this.#last?.node ?? '';
     throw failure('endless-events', { node, isTimer, max: limits.callsPerSecond });
+  }
+
+  #beginSecond(): void {
+    this.#second = { start: this.sim.now, turns: this.sim.turns, arrivals: this.arrived.length };
   }
 
   /** Returns the running leader of the highest term among these nodes. */
@@ -156,8 +167,32 @@ export class Driver {
     for (const node of nodes) this.sim.restart(node);
   }
 
+  /** Starts these nodes if they are down, and crashes all others. */
+  runOnly(nodes: readonly Address[]): void {
+    for (const node of this.sim.nodes)
+      if (nodes.includes(node)) this.sim.restart(node);
+      else this.sim.crash(node);
+  }
+
+  /** Ends the faults, wherever the plot is. The messages on their way are lost, which also ends the calls that a burst has caused. */
+  endFaults(nodes: readonly Address[]): void {
+    this.isLost = this.afterTurn = this.observeCall = undefined;
+    this.lastTurn = Number.POSITIVE_INFINITY;
+    this.#beginSecond();
+    for (const packet of this.sim.packets) this.sim.drop(packet);
+    this.sim.suffer({ kind: 'network', network: reliableNetwork });
+    this.sim.heal();
+    this.runOnly(nodes);
+  }
+
+  /** Lets each message take 1 ms, so that few timers fire. A design can then need more calls per second. */
+  speedUpNetwork(): void {
+    this.#hasBurst = true;
+    this.sim.suffer({ kind: 'network', network: { delay: { min: 1, max: 1 } } });
+  }
+
   /** Sends a node many requests at once. */
-  sendBurst(node: Address, count: number, op?: Request['op']): void {
+  sendBurst(node: Address, count: number, op?: Operation): void {
     this.#hasBurst = true;
     for (let i = 0; i < count; i++) this.clients.send(node, op);
     this.run(12);

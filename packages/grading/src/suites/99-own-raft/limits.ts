@@ -6,6 +6,8 @@ export const limits = {
   /** The smallest width of the range of election timeouts. */
   timeoutRange: 150,
   maxHeartbeat: 100,
+  /** The number of characters in the longest value. */
+  maxValue: 3_000,
   callsPerSecond: 5_000,
   /** The time for a lasting leader, after the faults have ended. */
   election: 60_000,

@@ -3,6 +3,7 @@ import type { Address, Millis } from '@weekend/protocol';
 import type { Request } from '../../../../../solutions/99-own-raft/own-raft.ts';
 import type { CheckFailed } from '../../check.ts';
 import { failure } from './check.ts';
+import type { Operation } from './clients.ts';
 import type { Driver } from './driver.ts';
 import { limits } from './limits.ts';
 import { nameRequest } from './notation.ts';
@@ -33,7 +34,7 @@ export function requireLeader(driver: Driver, duration: Millis): Address {
 }
 
 /** Sends a request to the leader, and tries again each second until it gets an answer. `repeated`: one to send again. */
-export function requireAnswer(driver: Driver, op: Request['op'], key?: string, repeated?: Request): void {
+export function requireAnswer(driver: Driver, op: Operation, key?: string, repeated?: Request): void {
   const { clients } = driver;
   const { history } = driver.judge;
   const answers = repeated ? history.countAnswers(repeated) : 0;
@@ -62,7 +63,7 @@ export function requireAnswer(driver: Driver, op: Request['op'], key?: string, r
     driver.awaitRequest();
   }
   if (repeated) throw failure('no-second-answer', values);
-  throw failure('no-answer', { ...values, reached, loss });
+  throw failure('no-answer', { ...values, reached: reached === 'log' && op === 'long put' ? 'long' : reached, loss });
 }
 
 /** A follower must refuse a request, or get it answered. */
@@ -132,19 +133,14 @@ function tryWithLeader(
 ): { leader: Address; ms: Millis } | undefined {
   const { sim, running } = driver;
   const start = sim.now;
-  // Each leader can have added an entry that no View shows.
-  const entries = Math.max(...running.map((node) => driver.view(node).log.length)) + driver.judge.logs.leaders.size;
-  const values = driver.view(running[0] ?? '').compacted === undefined ? [] : driver.clients.sent;
-  const characters = values.reduce((sum, request) => sum + (request.op === 'get' ? 0 : request.value.length), 0);
-  const ms =
-    limits.answer + entries * limits.answerPerEntry + Math.ceil(characters / 50) * 50 * limits.answerPerCharacter;
+  const allowedTime = createTimeLimit(driver);
   while (sim.now < start + limits.election) {
     const leader = driver.awaitLeader(running, limits.election);
     if (!leader) throw noLeader(driver);
     const { term } = driver.view(leader);
-    const deadline = sim.now + ms;
+    const since = sim.now;
     while (driver.leaderOf(running) === leader && driver.view(leader).term === term) {
-      if (sim.now >= deadline) return { leader, ms };
+      if (sim.now >= since + allowedTime()) return { leader, ms: allowedTime() };
       if (attempt(leader)) return undefined;
     }
   }
@@ -153,12 +149,30 @@ function tryWithLeader(
   throw noLeader(driver);
 }
 
+/** Returns a function for the time that one leader has. A snapshot has only committed values, so the others add no time. */
+function createTimeLimit(driver: Driver): () => Millis {
+  const { running, judge } = driver;
+  // Each leader can have added an entry that no View shows.
+  const entries = Math.max(...running.map((node) => driver.view(node).log.length)) + judge.logs.leaders.size;
+  const requests = driver.view(running[0] ?? '').compacted === undefined ? [] : [...driver.clients.sent];
+  return () => {
+    const committed = new Set(judge.logs.commits.map(({ request }) => request));
+    const done = requests.filter((each) => committed.has(judge.history.find(each) as Request));
+    const characters = done.reduce((sum, each) => sum + (each.op === 'get' ? 0 : each.value.length), 0);
+    const transfer = Math.ceil(characters / 50) * 50 * limits.answerPerCharacter;
+    return limits.answer + entries * limits.answerPerEntry + transfer;
+  };
+}
+
 function noLeader(driver: Driver): CheckFailed {
   const views = driver.running.map((node) => driver.view(node));
   const idle = driver.running.find((node) => driver.sim.timers(node).length === 0);
-  const node = idle ?? driver.leaderOf(driver.running) ?? driver.running[0] ?? '';
+  const leader = driver.leaderOf(driver.running);
+  const ahead = leader && driver.running.find((node) => driver.view(node).term > driver.view(leader).term);
+  const node = idle ?? ahead ?? leader ?? driver.running[0] ?? '';
   const hasLogs = views.some(({ log }) => log.length > 0);
   const cause = driver.arrived.length === 0 ? 'silence' : hasLogs ? 'logs' : 'votes';
   const nodes = driver.running.join(', ');
-  return failure('no-leader', { node, ms: limits.election, nodes, cause, hasNoTimer: node === idle });
+  const observed = { hasNoTimer: node === idle, isAhead: node === ahead };
+  return failure('no-leader', { node, ms: limits.election, nodes, cause, ...observed });
 }

@@ -9,6 +9,7 @@ import { event } from './check.ts';
 import { describeEvents, type Line } from './describe-events.ts';
 import type { Driver } from './driver.ts';
 import { isClient, type Judge } from './judge.ts';
+import { nameRequest } from './notation.ts';
 
 const maxEvents = 60;
 
@@ -75,11 +76,8 @@ function splitRows(lines: readonly Line[], keyOf: (line: Line, i: number) => unk
 }
 
 /** Shows the loss and the request that the failure names, the last message of each kind to or from its node, and the last Views. */
-export function formatStandstill(
-  trace: Trace<Shape>,
-  { sim, judge }: Driver,
-  { message, mistake }: CheckFailed,
-): Story {
+export function formatStandstill(trace: Trace<Shape>, driver: Driver, { message, mistake }: CheckFailed): Story {
+  const { sim, judge } = driver;
   const { node, loss }: { node?: Address; loss?: object } = mistake?.values ?? {};
   const all = describeEvents(trace, judge, message);
   const lengthOf = (each = ''): number | undefined => judge.logs.views.get(each)?.log.length;
@@ -106,7 +104,19 @@ export function formatStandstill(
   const earlier = [...judge.causes]
     .flatMap(([what, events]) => (what !== 'loss' || loss ? describeEvents(events, judge, '').slice(-1) : []))
     .filter(({ source }, i, lines) => ![...kept, ...lines.slice(0, i)].some((line) => line.source === source));
-  return toStory([{ text: event('own-selection') }, ...[...earlier, ...kept].sort(byTime), ...views]);
+  const events = [...earlier, ...kept].sort(byTime);
+  return toStory([{ text: event('own-selection') }, ...events, ...views, ...nameMissingRequest(driver, node)]);
+}
+
+/** Names the request at which a follower is stuck, because the View of a long log shows only its end. Prefers the node `named`. */
+function nameMissingRequest(driver: Driver, named: Address | undefined): Line[] {
+  const leader = driver.leaderOf(driver.running);
+  const log = leader ? driver.view(leader).log : [];
+  for (const node of driver.running.toSorted((a, b) => Number(b === named) - Number(a === named))) {
+    const request = log.find((each, i) => each !== driver.view(node).log[i]);
+    if (leader && request) return [{ text: event('own-missing', { node, leader, request: nameRequest(request) }) }];
+  }
+  return [];
 }
 
 const byTime = (a: Line, b: Line): number => (a.source as TraceEvent<Shape>).at - (b.source as TraceEvent<Shape>).at;

@@ -1,4 +1,4 @@
-/** The hidden tests of stage 99: one for each milestone. All are random runs, because the suite knows no message of the student. */
+/** The hidden tests of stage 99: one for each milestone. Each plays seeded runs, because the suite knows no message of the student. */
 import type { Functions } from '../../../../../solutions/99-own-raft/own-raft.ts';
 import type { MilestoneTests } from '../../suite.ts';
 import { failure } from './check.ts';
@@ -10,6 +10,8 @@ import { playFigure8, repairTail } from './plots/long-logs.ts';
 import { playOldMessages } from './plots/old-messages.ts';
 import { playRandomTerms } from './plots/random-terms.ts';
 import { repeatWrites } from './plots/repeated-writes.ts';
+import { playRivals } from './plots/rivals.ts';
+import { playSecondRead } from './plots/second-read.ts';
 import { playSecondTerm } from './plots/second-term.ts';
 import { playSnapshots } from './plots/snapshots.ts';
 import { requireAnswer, requireCatchUp, requireLeader, requireReply, requireService } from './progress.ts';
@@ -23,16 +25,17 @@ export const tests: MilestoneTests<Functions, typeof en> = {
     requireLeader(driver, 0);
   }),
   replicates: withNote(
-    runs(6, serveClients),
+    runs(7, (driver, seed) => (seed % 7 === 0 ? storeLongValue(driver) : serveClients(driver))),
     (driver) => requireAnswer(driver, 'get', 'constructor'),
     () => failure('inherited-key'),
   ),
   failover: runs(30, crashLeaders),
-  restarts: runs(120, (driver) => {
+  restarts: runs(120, (driver, seed) => {
+    allowLongPuts(driver, seed);
     playRandomTerms(driver, 6, { hasLogs: true, hasBadNetwork: false });
     requireService(driver);
   }),
-  partitions: runs(560, disturbInAllWays),
+  partitions: runs(600, disturbInAllWays, { hasProbes: true }),
   once: runs(64, (driver, seed) => {
     driver.clients.repeatsRequests = true;
     driver.clients.areReused = true;
@@ -45,7 +48,7 @@ export const tests: MilestoneTests<Functions, typeof en> = {
     serveClients(driver);
     countMessages(driver);
   }),
-  compacts: runs(200, playSnapshots),
+  compacts: runs(200, playSnapshots, { hasProbes: true }),
 };
 
 function serveClients(driver: Driver): void {
@@ -66,8 +69,21 @@ function serveClients(driver: Driver): void {
   requireService(driver);
 }
 
-function crashLeaders(driver: Driver): void {
+function storeLongValue(driver: Driver): void {
+  requireAnswer(driver, 'append');
+  requireAnswer(driver, 'long put');
+  requireService(driver);
+  requireAnswer(driver, 'get', 'z');
+}
+
+/** Only a few, because each one gives a design with snapshots 30 more seconds for an answer. */
+function allowLongPuts({ clients }: Driver, seed: number): void {
+  if (seed % 5 === 0) clients.longPutsLeft = 3;
+}
+
+function crashLeaders(driver: Driver, seed: number): void {
   const { sim, random } = driver;
+  allowLongPuts(driver, seed);
   while (driver.running.length > driver.majority) {
     requireAnswer(driver, 'append');
     const leader = driver.leaderOf(driver.running) ?? random.pick(driver.running);
@@ -86,9 +102,13 @@ function crashLeaders(driver: Driver): void {
 function disturbInAllWays(driver: Driver, seed: number): void {
   const count = (logLengths.at(Math.floor(seed / 60) % logLengths.length) ?? 0) + driver.random.below(8);
   if (seed % 60 === 12) playFigure8(driver, count);
+  else if (seed % 60 === 24) playFigure8(driver, 8, 'long put');
+  else if (seed % 60 === 36) repairTail(driver, 8, 'long put');
   else if (seed % 60 === 48) repairTail(driver, count);
   else if (seed % 11 === 3) playOldMessages(driver);
   else if (seed % 37 === 5) requireHeartbeats(driver, seed % 2 === 0);
+  else if (seed % 17 === 6) playRivals(driver);
+  else if (seed % 41 === 8) playSecondRead(driver);
   else disturbNetwork(driver, seed);
 }
 
@@ -96,6 +116,7 @@ function disturbInAllWays(driver: Driver, seed: number): void {
 const logLengths = [70, 20, 150, 40, 110];
 
 function disturbNetwork(driver: Driver, seed: number): void {
+  allowLongPuts(driver, seed);
   if (seed % 7 === 0) playSecondTerm(driver);
   else if (seed % 13 === 4) playLateCandidate(driver);
   else if (seed % 23 === 9) playRandomTerms(driver, 4, { hasLogs: true, hasBadNetwork: true, isLong: true });

@@ -1,14 +1,14 @@
-/** Cuts a candidate off as soon as its term begins, which with PreVote is after a round of messages. It returns when the others have a leader. */
+/** Cuts a candidate off as soon as its term begins. It returns when the others have a leader. */
 import type { Address } from '@weekend/protocol';
-import { type Driver, RunAbandoned } from '../driver.ts';
-import { elect, write } from './steps.ts';
+import type { Driver } from '../driver.ts';
+import { beginTerm, elect, write } from './steps.ts';
 
 export function playLateCandidate(driver: Driver): void {
   const { sim, random, majority } = driver;
   const [late, leader, ...others] = random.shuffled(sim.nodes) as [Address, Address, ...Address[]];
   if (random.happens(0.5)) {
     // The leader wins the same term, and gets the candidate's request after it may have stepped down, and after a restart.
-    beginTerm(driver, late);
+    cutOffCandidate(driver, late);
     elect(driver, leader, [leader, ...others.slice(0, majority - 1)]);
     sim.partition([[leader]]);
     driver.expireLeader(leader);
@@ -27,15 +27,13 @@ export function playLateCandidate(driver: Driver): void {
   write(driver, leader, sim.nodes);
   sim.partition([[leader]]);
   driver.restart(...others);
-  beginTerm(driver, late);
+  cutOffCandidate(driver, late);
   write(driver, leader, [leader, ...others]);
   driver.isLost = undefined;
 }
 
-function beginTerm(driver: Driver, node: Address): void {
-  const { term } = driver.view(node);
-  driver.expireTimeout(node);
-  if (!driver.run(45, () => driver.view(node).term > term)) throw new RunAbandoned('The node has not begun a term');
+function cutOffCandidate(driver: Driver, node: Address): void {
+  beginTerm(driver, node);
   driver.isLost = ({ from, to }) => from === node || to === node;
   driver.run(12);
 }

@@ -1,5 +1,6 @@
 /** Plays terms whose entries do not fit into one message. In a short log, a no-op or a conflict is always in the first message. */
 import type { Address } from '@weekend/protocol';
+import type { Operation } from '../clients.ts';
 import type { Driver } from '../driver.ts';
 import { limits } from '../limits.ts';
 import { elect, write } from './steps.ts';
@@ -10,12 +11,12 @@ type Three = [Address, Address, Address];
  * A leader copies `count` entries of its earlier term, and is cut off at its first commit. The rival has a newer entry.
  * Needs three nodes.
  */
-export function playFigure8(driver: Driver, count: number): void {
+export function playFigure8(driver: Driver, count: number, op: Operation = 'put'): void {
   const { sim, random } = driver;
   const [first, rival, voter] = random.shuffled(sim.nodes) as Three;
   elect(driver, first, sim.nodes);
   sim.partition([[first]]);
-  driver.sendBurst(first, count, 'put');
+  driver.sendBurst(first, count, op);
   elect(driver, rival, [rival, voter]);
   sim.partition([[rival]]);
   driver.sendBurst(rival, 1, 'put');
@@ -36,11 +37,11 @@ export function playFigure8(driver: Driver, count: number): void {
  * After `count` common entries, a log ends with entries that no other node has. A later leader repairs it, while messages are late,
  * repeated and out of order. Needs three nodes. `compacts`: the other two nodes replace the common entries with a snapshot.
  */
-export function repairTail(driver: Driver, count: number, compacts = false): void {
+export function repairTail(driver: Driver, count: number, op: Operation = 'put', compacts = false): void {
   const { sim, random, arrived } = driver;
   const [first, second, third] = random.shuffled(sim.nodes) as Three;
   elect(driver, first, sim.nodes);
-  driver.sendBurst(first, count, 'put');
+  driver.sendBurst(first, count, op);
   driver.run(count * limits.maxHeartbeat, () => sim.nodes.every((node) => driver.view(node).log.length >= count));
   write(driver, first, sim.nodes);
   if (compacts) driver.run(limits.maxHeartbeat + 10);

@@ -50,10 +50,10 @@ export function playRandomTerms(driver: Driver, terms: number, faults: Faults): 
   sim.heal();
   if (hasLogs && random.happens(0.5)) {
     // A bare majority whose logs differ needs each vote.
-    runOnly(driver, [...new Set([...leaders.toReversed(), ...sim.nodes])].slice(0, majority));
+    driver.runOnly([...new Set([...leaders.toReversed(), ...sim.nodes])].slice(0, majority));
     requireAnswer(driver, 'append');
   }
-  runOnly(driver, sim.nodes);
+  driver.runOnly(sim.nodes);
   if (faults.isLong) loseRequests(driver);
 }
 
@@ -174,16 +174,10 @@ function replaceLeader(driver: Driver, leader: Address, { hasLogs, hasBadNetwork
   const { sim, random, majority } = driver;
   const others = random.shuffled(sim.nodes.filter((node) => node !== leader));
   const side = others.slice(0, random.happens(0.6) ? majority : others.length);
-  if (hasLogs && random.happens(0.1)) runOnly(driver, []);
+  if (hasLogs && random.happens(0.1)) driver.runOnly([]);
   if (hasLogs && random.happens(0.3)) driver.restart(leader);
   if (hasBadNetwork) sim.partition([side]);
-  runOnly(driver, hasBadNetwork ? sim.nodes : side);
+  driver.runOnly(hasBadNetwork ? sim.nodes : side);
   if (hasBadNetwork && hasLogs && random.happens(0.04)) driver.expireLeader(leader);
   return side;
-}
-
-function runOnly({ sim }: Driver, nodes: readonly Address[]): void {
-  for (const node of sim.nodes)
-    if (nodes.includes(node)) sim.restart(node);
-    else sim.crash(node);
 }

@@ -5,8 +5,11 @@ import { limits } from '../limits.ts';
 import { requireAnswer, requireCatchUp, requireShortLog } from '../progress.ts';
 import { elect, write } from './steps.ts';
 
-/** Needs three nodes. */
-export function disturbTransfer(driver: Driver): void {
+/** After how many messages the first transfer ends. A snapshot in two parts is incomplete only after the first one. */
+const interruptions = [1, 2, 3, 1, 2, 4, 9];
+
+/** Needs three nodes. `plan`: a number that chooses the interruption, so that few runs include each one. */
+export function disturbTransfer(driver: Driver, plan: number): void {
   const { sim, clients, random, arrived } = driver;
   const [leader, follower, other] = random.shuffled(sim.nodes) as [Address, Address, Address];
   const listArrived = (): typeof arrived => arrived.filter(({ to }) => to === follower);
@@ -17,7 +20,7 @@ export function disturbTransfer(driver: Driver): void {
   /** Both values have the same length, so a mixture of two snapshots can look like a snapshot. */
   const takeSnapshot = (letter: string): void => {
     sim.partition([[leader, other]]);
-    clients.send(leader, 'put', 'z', letter.repeat(3_000));
+    clients.send(leader, 'put', 'z', letter.repeat(limits.maxValue));
     driver.run(12);
     for (let i = 0; i <= limits.maxKept; i++) write(driver, leader, [leader, other]);
     for (const node of [leader, other]) requireShortLog(driver, node);
@@ -29,9 +32,9 @@ export function disturbTransfer(driver: Driver): void {
   sim.crash(follower);
   takeSnapshot('a');
   const start = listArrived().length;
-  awaitMessages(random.pick([2, 3, 4, 9]));
+  awaitMessages(interruptions[plan % interruptions.length] ?? 1);
   const older = listArrived().slice(start);
-  if (random.happens(0.5)) sim.crash(follower);
+  if (random.happens(0.25)) sim.crash(follower);
   takeSnapshot('b');
 
   for (let round = 0; round < 3; round++) {

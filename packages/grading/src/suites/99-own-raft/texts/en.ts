@@ -75,7 +75,7 @@ export const en = {
       hints: [
         'What else did a node learn from the deleted entries, besides the values of the keys?',
         'A vote and the consistency check need the last deleted entry. A snapshot can arrive late or twice, like any other message.',
-        'Compare your code with Figure 13. Then check each place that uses the length of the log, or a position in it.',
+        'Figure 13 leaves out two cases. A follower must ignore an outdated snapshot, which ends at an entry that it has already applied. And if its log has the entries that a snapshot covers, it may not have applied them yet: it must do so, or take the store of the snapshot.',
       ],
     },
   },
@@ -94,6 +94,7 @@ export const en = {
     'own-last-view': 'At the end, {node} has `{view}`',
     'own-timers': '{event}. Its running timers: {timers}',
     'own-no-timer': '{event}. {node} has no running timer',
+    'own-missing': 'The first request of {leader} that {node} does not have at the same position is {request}',
     'own-down': 'At the end, {node} is down',
   } as const,
 } satisfies StageTexts;

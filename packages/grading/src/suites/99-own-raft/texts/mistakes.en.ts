@@ -11,12 +11,22 @@ type AfterLoss = { loss: Loss | null };
 type Place = Asked & AfterLoss & { position: number; isLeader: boolean };
 /** `nodes`: a minority of the cluster's `size`. */
 type Minority = { nodes: string; size: number };
-type NoLeader = { ms: number; nodes: string; cause: 'silence' | 'votes' | 'logs'; hasNoTimer: boolean };
+type TermChange = Node & { before: number; term: number; isRestart: boolean };
+type NoLeader = {
+  ms: number;
+  nodes: string;
+  cause: 'silence' | 'votes' | 'logs';
+  hasNoTimer: boolean;
+  isAhead: boolean;
+};
 
 const lossHint = ({ node, isRestart }: Loss): string =>
   isRestart
     ? `${node} restarted, and lost requests of its log. Does it save its log in each event that changes it? Does \`start\` read it from \`saved\`?`
     : `${node} deleted a request that its leader has at the same position. Does a follower keep its later entries if a message is short or late, and nothing conflicts?`;
+
+const aheadHint = (node: string): string =>
+  `${node} is in a higher term than its leader. Does it answer a message of an older term, so that the leader steps down?`;
 
 const commitHint = (isLeader: boolean, loss: Loss | null): string =>
   loss
@@ -42,12 +52,7 @@ export const mistakes = {
     hint: 'Does `inspect` build both lists from the same entries? Or has this event deleted a committed entry?',
     hintsOf: 'replicates',
   }),
-  'term-decreased': ({
-    node,
-    before,
-    term,
-    isRestart,
-  }: Node & { before: number; term: number; isRestart: boolean }) => ({
+  'term-decreased': ({ node, before, term, isRestart }: TermChange) => ({
     found: `${node} sent a message in term ${before}, and is now in term ${term}.`,
     expected: 'a term never decreases, even after a restart.',
     rule: 'Raft §5.1; Figure 2',
@@ -192,7 +197,7 @@ export const mistakes = {
     expected: 'null, as for each missing key.',
     hint: 'Each `{}` inherits properties such as `constructor`. Use `Object.hasOwn`, or give your keys a prefix.',
   }),
-  'no-leader': ({ node, ms, nodes, cause, hasNoTimer }: Node & NoLeader) => ({
+  'no-leader': ({ node, ms, nodes, cause, hasNoTimer, isAhead }: Node & NoLeader) => ({
     found: `In ${ms / 1000} s without faults, ${nodes} did not agree on a leader that stays.`,
     expected: 'one leader, whose term all running nodes know.',
     rule: 'Raft §5.2',
@@ -204,6 +209,7 @@ export const mistakes = {
       logs: 'Would all running nodes vote for the node with the newest log, even if that log is shorter (§5.4.1)? Does that node still have a running election timer? Does a new leader send heartbeats?',
     }[cause],
     hintsOf: cause === 'logs' && !hasNoTimer ? 'failover' : 'elects',
+    ...(isAhead && { hint: aheadHint(node), suspect: 'onMessage' }),
     ...(hasNoTimer && {
       hint: `${node} has no running timer, so no timeout can start its election. A timer fires only once. Does a node set it in \`start\`, with each election, and when it stops being the leader?`,
     }),
@@ -243,7 +249,7 @@ export const mistakes = {
     request,
     reached,
     loss,
-  }: Asked & AfterLoss & { ms: number; reached: 'node' | 'get' | 'log' | 'commit' }) => ({
+  }: Asked & AfterLoss & { ms: number; reached: 'node' | 'get' | 'log' | 'long' | 'commit' }) => ({
     found: `${node} was the leader for ${ms / 1000} s without faults, but answered no attempt within a second. The last one was ${request}.`,
     expected: 'an answer, because a majority is running and connected.',
     rule: 'Raft §5.3, §8',
@@ -253,6 +259,7 @@ export const mistakes = {
       log: loss
         ? lossHint(loss)
         : `The request is in the log of ${node}, but not committed. Does the leader go back after a refusal, and send lost entries again? Does it count its own copy? Does a follower's reply claim only entries that match the leader's?`,
+      long: `${node} has not committed this request, whose value has ${limits.maxValue} characters. A short request has had its answer. If you limit the size of a message, does it still get at least one entry?`,
       commit: `${node} has committed the request. Does it apply the entry, and reply to the sender, also if the request is repeated?`,
     }[reached],
     suspect: 'onMessage',
@@ -293,7 +300,7 @@ export const mistakes = {
       'each running node learns of each commit. For a follower that is behind, the leader goes back or forward by at least one entry per heartbeat.',
     rule: 'Raft §5.3',
     hint: isAhead
-      ? `${node} is in a higher term than its leader. Does it answer a message of an older term, so that the leader steps down?`
+      ? aheadHint(node)
       : hasAll
         ? `${node} has all these requests in its log. Does a heartbeat without entries also raise its commit index?`
         : loss

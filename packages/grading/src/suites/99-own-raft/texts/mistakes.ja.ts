@@ -8,6 +8,9 @@ const lossHint = ({ node, isRestart }: Loss): string =>
     ? `${node} は再起動して、ログのリクエストを失いました。ログを変えるすべてのイベントで、それを保存していますか。\`start\` は \`saved\` からそれを読んでいますか。`
     : `${node} は、リーダーが同じ位置に持っているリクエストを削除しました。メッセージが短いときや遅れて届いたとき、食い違いがなければ、フォロワーは後ろのエントリを残していますか。`;
 
+const aheadHint = (node: string): string =>
+  `${node} のタームは、リーダーのタームより新しくなっています。リーダーが退くように、古いタームのメッセージにも返信していますか。`;
+
 const commitHint = (isLeader: boolean, loss: Loss | null): string =>
   loss
     ? lossHint(loss)
@@ -136,7 +139,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
     expected: 'ほかの存在しないキーと同じく、null です。',
     hint: 'どの `{}` も、`constructor` などのプロパティを継承しています。`Object.hasOwn` を使うか、キーに接頭辞を付けてください。',
   }),
-  'no-leader': ({ node, ms, nodes, cause, hasNoTimer }) => ({
+  'no-leader': ({ node, ms, nodes, cause, hasNoTimer, isAhead }) => ({
     found: `障害のない ${ms / 1000} 秒の間に、${nodes} は、交代しないリーダーを決められませんでした。`,
     expected: 'リーダーが 1 つ決まり、動いているすべてのノードがそのタームを知っています。',
     rule: 'Raft §5.2',
@@ -147,6 +150,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
         '選挙に負けた後も含めて、どの役割でもタイマーが動いていますか。新しいタームでは、また投票できますか。候補者は自分の票を数えていますか。',
       logs: '最も新しいログを持つノードには、そのログのほうが短くても、動いているすべてのノードが投票しますか（§5.4.1）。そのノードの選挙タイマーは、まだ動いていますか。新しいリーダーはハートビートを送っていますか。',
     }[cause],
+    ...(isAhead && { hint: aheadHint(node) }),
     ...(hasNoTimer && {
       hint: `${node} には動いているタイマーがないので、タイムアウトで選挙を始められません。タイマーは 1 回しか切れません。\`start\`、選挙を始めるとき、リーダーでなくなるときに、セットしていますか。`,
     }),
@@ -187,6 +191,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       log: loss
         ? lossHint(loss)
         : `このリクエストは ${node} のログにありますが、コミットされていません。リーダーは、断られたら前に戻り、失われたエントリを再送していますか。自分の複製も数えていますか。フォロワーの返信は、リーダーと一致するエントリだけを報告していますか。`,
+      long: `${node} は、値が ${limits.maxValue} 文字のこのリクエストをコミットしていません。短いリクエストには応答がありました。メッセージの大きさを制限している場合でも、エントリを少なくとも 1 つは入れていますか。`,
       commit: `${node} はこのリクエストをコミットしています。繰り返されたリクエストの場合も、エントリを適用して送信元に返信していますか。`,
     }[reached],
   }),
@@ -211,7 +216,7 @@ export const mistakes: MistakesTranslation<typeof en> = {
       '動いているすべてのノードが、すべてのコミットを知ります。遅れたフォロワーに対して、リーダーはハートビートごとに 1 エントリ以上戻るか進みます。',
     rule: 'Raft §5.3',
     hint: isAhead
-      ? `${node} のタームは、リーダーのタームより新しくなっています。リーダーが退くように、古いタームのメッセージにも返信していますか。`
+      ? aheadHint(node)
       : hasAll
         ? `${node} のログには、これらのリクエストがすべてあります。エントリのないハートビートでも、コミットインデックスは上がりますか。`
         : loss
