@@ -28,6 +28,10 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
   const { trace = [], input, explanation } = failure;
   const place = useRef<HTMLElement>(null);
   const isCut = useSignal(false);
+  // A narrow screen shows the picture only in its own tab.
+  useLayoutEffect(() => {
+    place.current?.querySelector('.lanes-verdict')?.scrollIntoView({ block: 'nearest' });
+  }, [tab.value]);
   useLayoutEffect(() => {
     place.current?.querySelector('.lanes-selected')?.scrollIntoView({ block: 'nearest' });
     isCut.value = Boolean(place.current?.scrollTop);
@@ -42,6 +46,8 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
   }, [failure]);
   const expected = explanation.events.find(({ isDeciding }) => isDeciding)?.expected;
   const w = words.value.grade;
+  // If no single event broke the rule, the failure follows the last event.
+  const atEnd = failure.isAnyProtocol && failure.event === undefined ? explanation.found : undefined;
   return (
     <>
       {isCut.value && <p class="quiet more-above">↑ {w.moreAbove}</p>}
@@ -53,7 +59,7 @@ export const FailurePicture: FunctionComponent<PictureProps> = ({ failure, event
             trace={trace}
             deciding={failure.event}
             isAnyProtocol={failure.isAnyProtocol}
-            verdict={expected && w.expected(expected.replaceAll('`', ''))}
+            verdict={expected ? w.expected(expected.replaceAll('`', '')) : atEnd}
             keep={explanation.events.flatMap((line) => line.event ?? [])}
             selected={event}
             onSelect={(index) => onSelect(selectEvent(failure, index))}
