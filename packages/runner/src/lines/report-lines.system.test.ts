@@ -1,7 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { findMutants } from '@weekend/grading/mutants';
-import { findStage, referenceFile } from '@weekend/workshop/stages';
+import { checkpointFile, findStage, referenceFile } from '@weekend/workshop/stages';
+import { readStepOutlines } from '@weekend/workshop/task';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { expect, test } from 'vitest';
 import { gradeSubmission } from '../grade/grade-submission.ts';
@@ -22,6 +23,16 @@ test.for([
     milestone: 'repairs-logs',
   });
   expect(milestones[0]?.failure?.blamed).toMatchObject({ functions: ['onAppendEntriesReply'], passes });
+});
+
+test('the failure of a begun step gets the blame, although an earlier step fails too', async () => {
+  const stage = findStage('election');
+  const [before, right] = [2, 3].map((step) => readFileSync(checkpointFile(stage, step), 'utf8')) as [string, string];
+  const file = submission(right.replace('state.votedFor = null;', '').replace('state.votedFor = from;', ''));
+  const start = { steps: readStepOutlines(stage), step: 3, text: before, latest: before };
+  const { milestones } = await gradeSubmission({ stage, file, start, randomOptions: { seeds: 1 } });
+  expect(milestones[0]?.passed).toBe(false);
+  expect(milestones.filter(({ failure }) => failure?.blamed).map(({ id }) => id)).toEqual(['one-vote-a-term']);
 });
 
 test('a student’s own design gets values, but no function of a solution', async () => {

@@ -32,6 +32,7 @@ export const logReplication = {
     'follower-commits': { 'wrong-commit-index': 'commitIndex' },
     'fast-backtracking': { nextIndex: 'onAppendEntriesReply' },
   },
+  onlyLaterPart: ['follower-commits'],
   texts: { en, ja },
   loadTests: async () => (await import('./suite.ts')).tests,
 } satisfies StageDefinition<Replication, typeof en>;
