@@ -149,7 +149,7 @@ function tryWithLeader(
   throw noLeader(driver);
 }
 
-/** Returns a function for the time that one leader has. A snapshot has only committed values, so the others add no time. */
+/** Returns a function for the time that one leader has. A write that is not committed adds time only if a transfer can include it. */
 function createTimeLimit(driver: Driver): () => Millis {
   const { running, judge } = driver;
   // Each leader can have added an entry that no View shows.
@@ -157,7 +157,8 @@ function createTimeLimit(driver: Driver): () => Millis {
   const requests = driver.view(running[0] ?? '').compacted === undefined ? [] : [...driver.clients.sent];
   return () => {
     const committed = new Set(judge.logs.commits.map(({ request }) => request));
-    const done = requests.filter((each) => committed.has(judge.history.find(each) as Request));
+    const hasSnapshot = driver.running.some((node) => driver.view(node).compacted);
+    const done = requests.filter((each) => hasSnapshot || committed.has(judge.history.find(each) as Request));
     const characters = done.reduce((sum, each) => sum + (each.op === 'get' ? 0 : each.value.length), 0);
     const transfer = Math.ceil(characters / 50) * 50 * limits.answerPerCharacter;
     return limits.answer + entries * limits.answerPerEntry + transfer;

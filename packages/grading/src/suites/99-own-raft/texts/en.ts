@@ -75,7 +75,7 @@ export const en = {
       hints: [
         'What else did a node learn from the deleted entries, besides the values of the keys?',
         'A vote and the consistency check need the last deleted entry. A snapshot can arrive late or twice, like any other message.',
-        'Figure 13 leaves out two cases. A follower must ignore an outdated snapshot, which ends at an entry that it has already applied. And if its log has the entries that a snapshot covers, it may not have applied them yet: it must do so, or take the store of the snapshot.',
+        'Figure 13 leaves out two cases. If a snapshot ends at an entry that a follower has already applied, the follower must confirm it, but not install it. And if its log has the entries that a snapshot covers, it may not have applied them yet: it must do so, or take the store of the snapshot.',
       ],
     },
   },
