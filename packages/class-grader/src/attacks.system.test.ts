@@ -92,7 +92,7 @@ describe.for(asyncStages)('in $name', (stage) => {
     },
   );
 
-  test('honest code holds', { tags: ['release'] }, async () => {
+  test('honest code holds', { tags: stage.name === 'log-store' ? ['release'] : [] }, async () => {
     const grade = await judgeSubmission({ stage, file: referenceFile(stage), randomOptions }, processSandbox(), never);
     expect(grade.points.earned).toBe(100);
   });

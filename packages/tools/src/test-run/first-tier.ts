@@ -29,7 +29,9 @@ const listed: readonly string[] = [
   // Stored data of earlier releases.
   'api/src/join',
   'process/src/identity/data-protocol',
+  'process/src/storage/data-owner',
   'cluster/src/backup/backup-file',
+  'cluster/src/compose/generate',
   'cluster/src/compose/generated-file',
   'cluster/src/compose/separate-copy',
   'class-grader/src/marking/earlier-rows',

@@ -89,7 +89,7 @@ export function planSteps(parts: readonly Part[], files: readonly string[], { is
 }
 
 /** The deadlines of the steps. They must be long enough for a busy computer with two cores. */
-const maxMinutes = { quick: 20, first: 50, second: 70, both: 120 } as const;
+const maxMinutes = { quick: 20, first: 30, second: 70, both: 120 } as const;
 
 /** Lets test files share their loaded modules, because loading takes longer than many tests. */
 const sharedModules = '--no-isolate';
