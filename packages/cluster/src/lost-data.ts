@@ -12,7 +12,7 @@ import { listOwnFiles } from './config/cluster-lineup.ts';
 /** Returns whether an error of a node says that its data folder is damaged, incomplete, or that of another node. */
 export const reportsLostData = (reason: string): boolean =>
   // An error while loading quotes the student's own text.
-  !reason.startsWith('Cannot load') && /is damaged|is missing|it belongs to /.test(reason);
+  !/^Cannot load/.test(reason) && /is damaged|is missing|it belongs to /.test(reason);
 
 export const hasOneNode = ({ nodes }: ClusterConfig): boolean => nodes.length === 1;
 
