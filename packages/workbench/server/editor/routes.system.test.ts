@@ -149,6 +149,17 @@ test.for([
   expect([await save(main, 'newer'), readdirSync(join(root, folder))]).toEqual(['saved', ['election.ts']]);
 });
 
+test('a save that wins a conflict keeps the other editor’s text for good, unlike an ordinary save', async () => {
+  const { file, put, save, get, read } = await openEditor();
+  await save(main, 'mine');
+  const version = async () => (await get('/api/files')).files[main].version;
+  const base = await version();
+  writeFileSync(file, 'outside');
+  await put(main, JSON.stringify({ kind: 'save', text: 'new', base, replaces: await version(), tab: 'a' }));
+  const keptForGood = (await get(`/api/versions/${main}`)).filter(({ reason }: { reason?: string }) => reason);
+  expect([read(), keptForGood]).toMatchObject(['new', [{ text: 'outside', reason: 'replaced' }]]);
+});
+
 test('saves on a disk without hard links', async () => {
   const { root, save, read } = await openEditor();
   const spy = vi.spyOn(fs, 'linkSync').mockImplementation(() => {
