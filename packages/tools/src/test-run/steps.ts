@@ -61,7 +61,6 @@ export function planSteps(parts: readonly Part[], files: readonly string[], { is
   const pureTypes = script('types of the pure packages', `typecheck -- --concurrency=1 ${pureFilters().join(' ')}`);
   const otherNodes = script('equal grades on other versions of Node', 'test:nodes');
   const cores = availableParallelism();
-  const besideSystemTests = parts.includes('other') ? 1 : cores;
   const lists = [
     [
       ...inFirstTier('quick', script('types', 'typecheck:quick')),
@@ -70,18 +69,18 @@ export function planSteps(parts: readonly Part[], files: readonly string[], { is
       // They share no modules: one imports a copy of the repository, and another file's stage loader would redirect its imports.
       tests('tests with Docker', inPart('docker', docker), 1),
       // Never beside Docker: when a network is added or removed, Chromium cancels its requests.
-      tests('tests with a browser', inPart('browser', browser), besideSystemTests, sharedModules),
+      tests('tests with a browser', inPart('browser', browser), parts.includes('other') ? 1 : cores, sharedModules),
     ],
     [
       tests('quick tests', quickFiles, cores, sharedModules),
+      // The file of the mutants ends last. The other lists can use the free cores only while they are still running.
+      tests('tests of the solutions', inPart('solutions', solutions), cores),
       tests('system tests', inPart('other', shared), cores, sharedModules),
     ],
     [
       ...inFirstTier('quick', script('style', checksExercises() ? 'lint' : 'lint:framework')),
       ...ifComplete(inFirstTier('static', script('unused code', 'unused'))),
       tests('system tests that wait or need isolation', inPart('other', [...waiting, ...isolated]), 1),
-      // These tests only compute, so they use the time in which the system tests wait.
-      tests('tests of the solutions', inPart('solutions', solutions), besideSystemTests),
       ...ifComplete(inFirstTier('other', pureTypes)),
       ...ifComplete(tier === 'first' ? [] : inPart('other', [otherNodes])),
     ],
