@@ -5,8 +5,8 @@ import { gradeSubmission } from '@weekend/runner/grade/grade-submission';
 import { checkpointFile } from '@weekend/workshop/stages';
 import { readTask } from '@weekend/workshop/task';
 import { workspacePaths } from '@weekend/workshop/workspace/workspace-paths';
-import { withFile } from './judge-slip.ts';
-import type { Slip } from './list-slips.ts';
+import { withFile } from '../src/slips/judge-slip.ts';
+import type { Slip } from '../src/slips/list-slips.ts';
 
 interface Screens {
   name: string;
