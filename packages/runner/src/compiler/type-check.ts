@@ -4,7 +4,7 @@
  */
 
 import { execFile } from 'node:child_process';
-import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, realpathSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { basename, dirname, isAbsolute, join, resolve, sep } from 'node:path';
 import { language } from '@weekend/messages/language';
@@ -188,16 +188,12 @@ async function inFolder<Result>(
   files: ReadonlyMap<string, string>,
   use: (folder: string) => Promise<Result>,
 ): Promise<Result> {
-  const folder = createTempFolder('weekend-');
-  try {
-    for (const [name, text] of files) {
-      mkdirSync(dirname(join(folder, name)), { recursive: true });
-      writeFileSync(join(folder, name), text);
-    }
-    return await use(folder);
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
+  using folder = createTempFolder('weekend-');
+  for (const [name, text] of files) {
+    mkdirSync(dirname(join(folder.path, name)), { recursive: true });
+    writeFileSync(join(folder.path, name), text);
   }
+  return await use(folder.path);
 }
 
 const nameOf = (where: string, file: string): string =>

@@ -1,5 +1,5 @@
 /** Creates folders in the system's folder for temporary files. */
-import { mkdtempSync, realpathSync } from 'node:fs';
+import { type DisposableTempDir, mkdtempDisposableSync, realpathSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { t } from '@weekend/messages/t';
@@ -11,10 +11,10 @@ export const tempVariable: string = process.platform === 'win32' ? 'TEMP' : 'TMP
 /** The errors of a path that is no writable folder. A full disk has its own message. */
 const unusableCodes = ['ENOENT', 'ENOTDIR', 'ELOOP', 'ENAMETOOLONG', 'EACCES', 'EPERM', 'EROFS'];
 
-/** Creates an empty folder whose name begins with `prefix`, and returns its real path. The caller deletes it. */
-export function createTempFolder(prefix: string): string {
+/** Creates an empty folder whose name begins with `prefix`, with a real path. `using` deletes it at the end of the block. */
+export function createTempFolder(prefix: string): DisposableTempDir {
   try {
-    return realpathSync(mkdtempSync(join(tmpdir(), prefix)));
+    return mkdtempDisposableSync(join(realpathSync(tmpdir()), prefix));
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
     if (!unusableCodes.includes(code)) throw error;

@@ -2,11 +2,11 @@
  * Builds `create-raft-weekend`: the script, and the student's folder as one JSON file. npm would omit `.gitignore` and lockfiles
  * from a normal folder.
  */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 import { listFilesBelow } from '@weekend/grading/list-folder';
+import { createTempFolder } from '@weekend/system/files/temp-folder';
 import { root } from '@weekend/system/paths';
 import { npm } from './npm.ts';
 
@@ -31,18 +31,14 @@ const compression = { params: { [constants.BROTLI_PARAM_QUALITY]: 7, [constants.
 
 /** `into`: where the package is written. */
 export async function buildStarter(into: string, { lockfile, writeFolder }: StarterOptions): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), 'weekend-release-'));
-  try {
-    await writeFolder(folder);
-    if (lockfile) npm(folder, 'install', ...lockOnly);
-    cpSync(join(root, 'packages/create'), into, {
-      recursive: true,
-      filter: (from) => !from.includes('node_modules'),
-    });
-    writeFileSync(join(into, 'folder.json.br'), brotliCompressSync(JSON.stringify(filesOf(folder)), compression));
-  } finally {
-    rmSync(folder, { recursive: true, force: true });
-  }
+  using folder = createTempFolder('weekend-release-');
+  await writeFolder(folder.path);
+  if (lockfile) npm(folder.path, 'install', ...lockOnly);
+  cpSync(join(root, 'packages/create'), into, {
+    recursive: true,
+    filter: (from) => !from.includes('node_modules'),
+  });
+  writeFileSync(join(into, 'folder.json.br'), brotliCompressSync(JSON.stringify(filesOf(folder.path)), compression));
 }
 
 /**
