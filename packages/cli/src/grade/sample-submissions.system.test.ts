@@ -4,12 +4,10 @@ import { readFileSync } from 'node:fs';
 import { submission } from '@weekend/workshop/testing/submissions';
 import { weekend } from '@weekend/workshop/testing/weekend';
 import { expect, test } from 'vitest';
+import { formatReport } from '../../testing/format-report.ts';
 
-async function outputOf(command: string, name: string): Promise<string> {
-  const text = readFileSync(new URL(`../../testing/samples/${name}.ts.txt`, import.meta.url), 'utf8');
-  const { stdout } = await weekend(command, name.slice(0, 2), '--submission', submission(text, `${name}.ts`));
-  return stdout.replaceAll(/\s+/g, ' ');
-}
+const readSample = (name: string): string =>
+  readFileSync(new URL(`../../testing/samples/${name}.ts.txt`, import.meta.url), 'utf8');
 
 test.for([
   ['06-naive', /10 of 100 points.*✔ Saved data is there.*10 comes before 9/],
@@ -21,7 +19,7 @@ test.for([
   ['11-samerandom', /one share reveals their XOR: for "test"/],
   ['12-equalprio', /evict each other forever.*t\.priority <= task\.priority/],
 ] as const)('the report of %s names its mistake', async ([name, expected]) => {
-  expect(await outputOf('grade', name)).toMatch(expected);
+  expect((await formatReport(name.slice(0, 2), readSample(name))).replaceAll(/\s+/g, ' ')).toMatch(expected);
 });
 
 test.for([
@@ -30,5 +28,6 @@ test.for([
   ['10-sign', 'Check the sign of the force'],
   ['11-samerandom', 'reveal the picture'],
 ] as const)('the ending fails for %s', async ([name, expected]) => {
-  expect(await outputOf('try', name)).toContain(expected);
+  const { stdout } = await weekend('try', name.slice(0, 2), '--submission', submission(readSample(name), `${name}.ts`));
+  expect(stdout.replaceAll(/\s+/g, ' ')).toContain(expected);
 });
