@@ -19,7 +19,7 @@ async function watch({ commits = 0, replies = 0 }): Promise<number> {
   onTestFinished(() => void node.close());
   await once(node.listen(0, '127.0.0.1'), 'listening');
   const nodes = [{ id: 'n1', http: (node.address() as AddressInfo).port }, { id: 'n2' }, { id: 'n3' }];
-  const cluster = { config: { nodes, timeoutFactor: 0.01 }, lives: async () => ({ n1: 'running' }) };
+  const cluster = { config: { nodes, lineup: {}, timeoutFactor: 0.01 }, lives: async () => ({ n1: 'running' }) };
   const context = { cluster, clients: { counts }, signal: neverAborted, printLine() {} };
   return watchLeaderless(context as unknown as ScenarioContext, ['n2', 'n3'], 1);
 }
