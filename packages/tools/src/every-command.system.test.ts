@@ -134,7 +134,10 @@ function createFolder(): string {
 function start(cwd: string, line: string) {
   // This address has no Docker engine, so no command finds the containers of another test.
   const env = { ...process.env, WEEKEND_LANG: 'en', NO_COLOR: '1', DOCKER_HOST: `unix://${join(cwd, 'docker.sock')}` };
-  const child = spawn(process.execPath, ['packages/cli/bin/weekend.js', ...line.split(' ')], { cwd, env });
+  // Each reading adds 1 ms to this clock. With the real clock, the shortest `bench cluster` measures for 24 s.
+  const clock = 'data:text/javascript,let n=0,now=performance.now.bind(performance);performance.now=()=>now()+n++';
+  const flags = line.startsWith('bench cluster') ? ['--import', clock] : [];
+  const child = spawn(process.execPath, [...flags, 'packages/cli/bin/weekend.js', ...line.split(' ')], { cwd, env });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text));
   return { child, exited: once(child, 'close'), readOutput: (): string => output };
