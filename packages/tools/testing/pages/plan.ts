@@ -65,18 +65,18 @@ export async function planPages(
   // The README comes first, because the first tier runs only its commands. Translations come last, and run only if they add a command or an output.
   for (const page of sequences.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     const place = placeOf(page);
-    const before = seen.size;
-    const steps = (await stepsOf(page)).filter(({ lines, tags, shown }) => {
-      if (tags.includes('docker') !== withDocker) return false;
-      const line = lines.join('\n');
+    let needed = 0; // The number of steps up to the last one that adds a command or an output.
+    const steps: Step[] = [];
+    for (const step of (await stepsOf(page)).filter(({ tags }) => tags.includes('docker') === withDocker)) {
+      const line = step.lines.join('\n');
       const key = onceInAll.exec(line)?.[0] ?? [place.kind, ...place.solved.map(({ name }) => name), line].join();
-      const isRepeated = seen.has(key) && independent.test(line);
+      if (step.shown !== undefined || !seen.has(key)) needed = steps.push(step);
+      else if (!independent.test(line)) steps.push(step);
       seen.add(key);
-      return shown !== undefined || !isRepeated;
-    });
-    if (seen.size > before || steps.some(({ shown }) => shown)) plans.push({ ...page, ...place, steps });
+    }
+    plans.push({ ...page, ...place, steps: needed === 0 || isJapanese(page) ? steps.slice(0, needed) : steps });
   }
-  return plans;
+  return plans.filter(({ steps }) => steps.length > 0);
 }
 
 const isJapanese = ({ path }: Document): boolean => /\bja\b/.test(path);
