@@ -276,6 +276,7 @@ describe('a broken file misleads on no screen', { tags: ['browser', 'tmux'], tim
       expect(await page.locator('.notices [role=alert]').innerText()).toMatch(/^Your election\.ts/);
     await expectNoBlame(screens, falseBlames[change as keyof typeof changes]);
 
+    watch.press('q');
     await finish();
     await expect.poll(readPosition, waiting).toEqual(position);
   });
