@@ -1,13 +1,17 @@
 /** Runs the real command in a copy of the repository, so that no student's file or cluster is changed. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { listFolder } from '@weekend/grading/list-folder';
 import { claimFolder } from '@weekend/workshop/testing/claim-folder';
+import { mirror } from '@weekend/workshop/testing/mirror';
 import { pagesOf } from '../server/dist.ts';
 
 const repository = join(import.meta.dirname, '../../..');
+
+/** During one run of `npm test`, this worker's used copy waits here. Restoring its large folders is faster than copying them. */
+const spare = process.env.WEEKEND_TEST_SPARES?.concat(`-whole-${process.pid}`);
 
 export interface Whole {
   root: string;
@@ -41,7 +45,7 @@ export async function openWhole(): Promise<Whole> {
       const text = readFileSync(join(root, 'solutions', folder, `${stage}.ts`), 'utf8');
       writeFileSync(join(root, 'exercises', folder, `${stage}.ts`), change(text));
     },
-    stop: () => workbench.stop().finally(() => rmSync(root, { recursive: true, force: true })),
+    stop: () => workbench.stop().finally(() => remove(root)),
   };
 }
 
@@ -69,11 +73,20 @@ function copy(): string {
   const root = claimFolder();
   for (const name of ['docs', 'package.json', 'pnpm-lock.yaml', 'tsconfig.base.json'])
     symlinkSync(join(repository, name), join(root, name));
-  const isSource = (path: string): boolean => !/[/\\](node_modules|[.]results|[.]turbo)$/.test(path);
-  for (const name of ['packages', 'exercises', 'solutions'])
-    cpSync(join(repository, name), join(root, name), { recursive: true, filter: isSource });
+  const leftOut = ['node_modules', '.results', '.turbo'];
+  const filter = (path: string): boolean => !leftOut.includes(basename(path));
+  cpSync(join(repository, 'exercises'), join(root, 'exercises'), { recursive: true, filter });
+  for (const name of ['packages', 'solutions']) {
+    if (spare && existsSync(join(spare, name))) renameSync(join(spare, name), join(root, name));
+    mirror(join(repository, name), join(root, name), leftOut);
+  }
   linkModules(root);
   return root;
+}
+
+function remove(root: string): void {
+  rmSync(spare ?? root, { recursive: true, force: true });
+  if (spare) renameSync(root, spare);
 }
 
 /**
