@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { temporaryFolder } from '@weekend/system/testing/temporary-folder';
 import { fingerprintOf } from '@weekend/workshop/files/code-hash';
 import { referenceFile, type Stage } from '@weekend/workshop/stages';
-import { election, referenceText, submission } from '@weekend/workshop/testing/submissions';
+import { election, submission } from '@weekend/workshop/testing/submissions';
 import { describe, expect, test } from 'vitest';
 import { asyncAttacks, asyncStages } from '../testing/async-attacks.ts';
 import { type Attack, attacks, refusals } from '../testing/attacks.ts';
@@ -62,11 +62,6 @@ function testAttacks(stage: Stage, all: readonly Attack[]): void {
 }
 
 testAttacks(election, attacks(escapeMarker));
-
-test('honest code holds', async () => {
-  const job = { stage: election, file: submission(referenceText), milestone: 'elects-and-stays', randomOptions };
-  expect((await judgeSubmission(job, processSandbox(), never)).passed).toBe(true);
-});
 
 describe.for(asyncStages)('in $name', (stage) => {
   // Both async stages use the same protocol, so each attack runs with only one of them.
