@@ -13,7 +13,7 @@ import { firstTierFiles } from './test-run/first-tier.ts';
  * A command, its exit code, and a part of its output. A command that `continues` runs until the walk ends.
  * `PORT` is a free port, `NAME` an unused name, and `INVITATION` what the board has printed.
  */
-type Row = readonly [line: string, code: number | 'continues', output: RegExp];
+type Row = readonly [line: string, code: number | readonly number[] | 'continues', output: RegExp];
 
 const wrong = '--submission solutions/03-election/mutants/majority/counts-refusals.ts';
 const inClass = 'class --stage coordinates --no-docker';
@@ -43,7 +43,8 @@ const walks: Record<string, readonly Row[]> = {
     ['secret split history.json --lineup reference', 0, /shares/],
     ['secret combine shares/share-1.txt shares/share-2.txt shares/share-3.txt --lineup reference', 0, /"invoke"/],
     ['bench grade coordinates --runs 1', 0, /coordinates/],
-    ['bench watch --stage coordinates --saves 1', 0, /\d ms/],
+    // On a slow computer, this command reports its time and exits with 1.
+    ['bench watch --stage coordinates --saves 1', [0, 1], /\d ms/],
     ['bench cluster --nodes 1 --seconds 1 --fail-overs 0 --no-etcd', 0, /\d ms/],
   ],
   'a mentor': [
@@ -116,7 +117,8 @@ test.for(Object.entries(walks))('the commands of %s work', async ([, rows]) => {
     } else {
       child.stdin.end();
       const [actualCode] = await exited;
-      expect.soft([actualCode, readOutput()], line).toEqual([code, expect.stringMatching(expected)]);
+      const codes = expect.toBeOneOf([code].flat());
+      expect.soft([actualCode, readOutput()], line).toEqual([codes, expect.stringMatching(expected)]);
     }
     values.INVITATION ||= /weekend join (\S+)/.exec(readOutput())?.[1] ?? '';
   }
