@@ -13,7 +13,7 @@ import { firstTierFiles } from './test-run/first-tier.ts';
  * A command, its exit code, and a part of its output. A command that `continues` runs until the walk ends.
  * `PORT` is a free port, `NAME` an unused name, and `INVITATION` what the board has printed.
  */
-type Row = readonly [line: string, code: number | readonly number[] | 'continues', output: RegExp];
+type Row = readonly [line: string, code: number | 'continues', output: RegExp];
 
 const wrong = '--submission solutions/03-election/mutants/majority/counts-refusals.ts';
 const inClass = 'class --stage coordinates --no-docker';
@@ -43,8 +43,7 @@ const walks: Record<string, readonly Row[]> = {
     ['secret split history.json --lineup reference', 0, /shares/],
     ['secret combine shares/share-1.txt shares/share-2.txt shares/share-3.txt --lineup reference', 0, /"invoke"/],
     ['bench grade coordinates --runs 1', 0, /coordinates/],
-    // On a slow computer, this command reports its time and exits with 1.
-    ['bench watch --stage coordinates --saves 1', [0, 1], /\d ms/],
+    ['bench watch --stage coordinates --saves 1', 0, /\d ms/],
     ['bench cluster --nodes 1 --seconds 1 --fail-overs 0 --no-etcd', 0, /\d ms/],
   ],
   'a mentor': [
@@ -117,8 +116,7 @@ test.for(Object.entries(walks))('the commands of %s work', async ([, rows]) => {
     } else {
       child.stdin.end();
       const [actualCode] = await exited;
-      const codes = expect.toBeOneOf([code].flat());
-      expect.soft([actualCode, readOutput()], line).toEqual([codes, expect.stringMatching(expected)]);
+      expect.soft([actualCode, readOutput()], line).toEqual([code, expect.stringMatching(expected)]);
     }
     values.INVITATION ||= /weekend join (\S+)/.exec(readOutput())?.[1] ?? '';
   }
@@ -133,12 +131,19 @@ function createFolder(): string {
   return folder;
 }
 
+/** Replaces the clock of the commands whose duration or exit code depends on it. */
+const clocks: Record<string, string> = {
+  // Each reading adds 1 ms. With the real clock, the shortest run measures for 24 s.
+  'bench cluster': 'let n=0,now=performance.now.bind(performance);performance.now=()=>now()+n++',
+  // The command exits with 1 if a result takes more than a second.
+  'bench watch': 'performance.now=()=>0',
+};
+
 function start(cwd: string, line: string) {
   // This address has no Docker engine, so no command finds the containers of another test.
   const env = { ...process.env, WEEKEND_LANG: 'en', NO_COLOR: '1', DOCKER_HOST: `unix://${join(cwd, 'docker.sock')}` };
-  // Each reading adds 1 ms to this clock. With the real clock, the shortest `bench cluster` measures for 24 s.
-  const clock = 'data:text/javascript,let n=0,now=performance.now.bind(performance);performance.now=()=>now()+n++';
-  const flags = line.startsWith('bench cluster') ? ['--import', clock] : [];
+  const clock = clocks[line.split(' ', 2).join(' ')];
+  const flags = clock ? ['--import', `data:text/javascript,${clock}`] : [];
   const child = spawn(process.execPath, [...flags, 'packages/cli/bin/weekend.js', ...line.split(' ')], { cwd, env });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (text) => (output += text));
