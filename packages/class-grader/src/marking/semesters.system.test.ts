@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { listFilesBelow } from '@weekend/grading/list-folder';
 import { parse } from 'csv-parse/sync';
 import * as fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import {
   afterAnswers,
   afterUpload,
@@ -107,7 +107,7 @@ function classifyGrade(student: Student, flag: Week['flag']): string {
 const calculationOf = ({ system, rules }: Facts): string =>
   JSON.stringify(system === 'moodle' ? { ...rules, percentPerDay: 0 } : rules);
 
-test('each mark follows from the facts of its week, a grade changes only with a flag, and the offered lines end each blank', async () => {
+describe('each mark follows from the facts of its week, a grade changes only with a flag, and the offered lines end each blank', () => {
   const seen: string[] = [];
   const property = fc.asyncProperty(semesters, async (semester) => {
     const folder = createSmallClass();
@@ -141,9 +141,15 @@ test('each mark follows from the facts of its week, a grade changes only with a 
       facts = afterUpload(facts, upload);
     }
   });
-  await fc.assert(property, { seed: 1, numRuns: 40 });
 
-  const counts = Object.entries(Object.groupBy(seen, String)).map(([kind, all = []]) => [kind, all.length] as const);
-  expect(counts).toHaveLength(10);
-  expect(counts.filter(([, count]) => count < 8)).toEqual([]);
+  // One test of all 40 semesters would reach its time limit on a busy computer.
+  test.for([0, 10, 20, 30])('in ten semesters from number %i on', async (first) => {
+    await fc.assert(property, { seed: 1, path: `${first}`, numRuns: 10 });
+  });
+
+  test('these semesters have each kind of event eight times', () => {
+    const counts = Object.entries(Object.groupBy(seen, String)).map(([kind, all = []]) => [kind, all.length] as const);
+    expect(counts).toHaveLength(10);
+    expect(counts.filter(([, count]) => count < 8)).toEqual([]);
+  });
 });
